@@ -2822,7 +2822,7 @@ components:
                             - 'null'
                             - long
                           doc: 'A recovery that would lose more than this, in milliseconds, waits for a person. Null: recover
-                            whatever is lost, and state the loss.'
+                            whatever is lost, and state the loss; with synchronous replication, lose nothing.'
                           default: null
                         - name: requestedState
                           type:
@@ -2858,9 +2858,9 @@ components:
                               - name: failback
                                 type: boolean
                                 doc: 'True: a running guest returns to the first preferred node that can take it, once it
-                                  has run for a minute and that node has a replica of this run. That is a short outage each
-                                  time. It does not return to a node where it failed. False: it stays where it is after a
-                                  failover.'
+                                  has run for a minute and that node has a replica of this run. For a program that is a short
+                                  outage each time. It does not return to a node where it failed. False: it stays where it
+                                  is after a failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -3140,7 +3140,7 @@ components:
                                   type: boolean
                                   doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
-                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes.
                                   default: true
                                 - name: os
                                   type:
@@ -4340,7 +4340,7 @@ components:
                             - 'null'
                             - long
                           doc: 'A recovery that would lose more than this, in milliseconds, waits for a person. Null: recover
-                            whatever is lost, and state the loss.'
+                            whatever is lost, and state the loss; with synchronous replication, lose nothing.'
                           default: null
                         - name: requestedState
                           type:
@@ -4376,9 +4376,9 @@ components:
                               - name: failback
                                 type: boolean
                                 doc: 'True: a running guest returns to the first preferred node that can take it, once it
-                                  has run for a minute and that node has a replica of this run. That is a short outage each
-                                  time. It does not return to a node where it failed. False: it stays where it is after a
-                                  failover.'
+                                  has run for a minute and that node has a replica of this run. For a program that is a short
+                                  outage each time. It does not return to a node where it failed. False: it stays where it
+                                  is after a failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -4658,7 +4658,7 @@ components:
                                   type: boolean
                                   doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
-                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes.
                                   default: true
                                 - name: os
                                   type:
@@ -7736,7 +7736,7 @@ components:
                                     - 'null'
                                     - long
                                   doc: 'A recovery that would lose more than this, in milliseconds, waits for a person. Null:
-                                    recover whatever is lost, and state the loss.'
+                                    recover whatever is lost, and state the loss; with synchronous replication, lose nothing.'
                                   default: null
                                 - name: requestedState
                                   type:
@@ -7772,9 +7772,9 @@ components:
                                       - name: failback
                                         type: boolean
                                         doc: 'True: a running guest returns to the first preferred node that can take it,
-                                          once it has run for a minute and that node has a replica of this run. That is a
-                                          short outage each time. It does not return to a node where it failed. False: it
-                                          stays where it is after a failover.'
+                                          once it has run for a minute and that node has a replica of this run. For a program
+                                          that is a short outage each time. It does not return to a node where it failed.
+                                          False: it stays where it is after a failover.'
                                         default: false
                                       - name: leaveUnfitPool
                                         type: boolean
@@ -8061,7 +8061,7 @@ components:
                                           doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
                                             If that exceeds replication.hookTimeout, the snapshot is taken without it. A failed
                                             thaw is repeated as soon as the agent answers. Without the freeze, the agent still
-                                            serves probes and moves.
+                                            serves probes.
                                           default: true
                                         - name: os
                                           type:
@@ -12778,7 +12778,7 @@ components:
                             - 'null'
                             - long
                           doc: 'A recovery that would lose more than this, in milliseconds, waits for a person. Null: recover
-                            whatever is lost, and state the loss.'
+                            whatever is lost, and state the loss; with synchronous replication, lose nothing.'
                           default: null
                         - name: requestedState
                           type:
@@ -12814,9 +12814,9 @@ components:
                               - name: failback
                                 type: boolean
                                 doc: 'True: a running guest returns to the first preferred node that can take it, once it
-                                  has run for a minute and that node has a replica of this run. That is a short outage each
-                                  time. It does not return to a node where it failed. False: it stays where it is after a
-                                  failover.'
+                                  has run for a minute and that node has a replica of this run. For a program that is a short
+                                  outage each time. It does not return to a node where it failed. False: it stays where it
+                                  is after a failover.'
                                 default: false
                               - name: leaveUnfitPool
                                 type: boolean
@@ -13096,7 +13096,7 @@ components:
                                   type: boolean
                                   doc: Whether its agent, if it has one, freezes its file systems for a snapshot. If that
                                     exceeds replication.hookTimeout, the snapshot is taken without it. A failed thaw is repeated
-                                    as soon as the agent answers. Without the freeze, the agent still serves probes and moves.
+                                    as soon as the agent answers. Without the freeze, the agent still serves probes.
                                   default: true
                                 - name: os
                                   type:
@@ -15711,7 +15711,8 @@ components:
                                           - 'null'
                                           - long
                                         doc: 'A recovery that would lose more than this, in milliseconds, waits for a person.
-                                          Null: recover whatever is lost, and state the loss.'
+                                          Null: recover whatever is lost, and state the loss; with synchronous replication,
+                                          lose nothing.'
                                         default: null
                                       - name: requestedState
                                         type:
@@ -15749,8 +15750,8 @@ components:
                                               type: boolean
                                               doc: 'True: a running guest returns to the first preferred node that can take
                                                 it, once it has run for a minute and that node has a replica of this run.
-                                                That is a short outage each time. It does not return to a node where it failed.
-                                                False: it stays where it is after a failover.'
+                                                For a program that is a short outage each time. It does not return to a node
+                                                where it failed. False: it stays where it is after a failover.'
                                               default: false
                                             - name: leaveUnfitPool
                                               type: boolean
@@ -16046,7 +16047,7 @@ components:
                                                 doc: Whether its agent, if it has one, freezes its file systems for a snapshot.
                                                   If that exceeds replication.hookTimeout, the snapshot is taken without it.
                                                   A failed thaw is repeated as soon as the agent answers. Without the freeze,
-                                                  the agent still serves probes and moves.
+                                                  the agent still serves probes.
                                                 default: true
                                               - name: os
                                                 type:

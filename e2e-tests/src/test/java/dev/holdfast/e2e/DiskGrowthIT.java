@@ -58,6 +58,7 @@ class DiskGrowthIT {
             cluster.awaitAnsweringElsewhere(first);
             String second = cluster.owner();
             assertThat(disk(second)).hasSize(48 * MIB);
+            assertThat(cluster.holdfast(0, "events", "--all")).contains("migrated live to " + second);
 
             String mac = mac(second);
             cluster.holdfast(0, "guest", "stop", "box");

@@ -31,13 +31,15 @@ record LabDatabase(LabMachines lab) {
                     ExecStart=ip address add %s/24 dev br0
                     [Install]
                     WantedBy=multi-user.target
-                    """.formatted(LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
+                    """.formatted(
+                            LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
             lab.run(machine, "systemctl enable --now bridge");
         }
     }
 
     void add() throws Exception {
-        String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image", "--postgres")).strip();
+        String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image", "--postgres"))
+                .strip();
         lab.run("a", "holdfast guest import '" + image + "' --name db --bridge br0 --address 10.0.2.15 --port 5432");
         lab.write("a", "db.yaml", """
                 name: db
@@ -69,7 +71,9 @@ record LabDatabase(LabMachines lab) {
         meanwhile.run();
         List<Row> rows = awaitCommit();
         Set<String> kept = new HashSet<>(lines(PSQL + " -c 'SELECT id FROM rows'"));
-        assertThat(rows.stream().filter(row -> !kept.contains(row.id()))).as("lost rows").isEmpty();
+        assertThat(rows.stream().filter(row -> !kept.contains(row.id())))
+                .as("lost rows")
+                .isEmpty();
         return IntStream.range(from, rows.size())
                 .mapToDouble(at -> rows.get(at).seconds() - rows.get(at - 1).seconds())
                 .max()

@@ -116,14 +116,19 @@ class PlannedWorkOnMachinesIT {
     @Order(4)
     void theRulesHoldAtTheLossOfEachNode() {
         for (String node : NODES) {
-            List<String> others = NODES.stream().filter(other -> !other.equals(node)).toList();
+            List<String> others =
+                    NODES.stream().filter(other -> !other.equals(node)).toList();
             measure("the loss of " + node, () -> lab.off(node));
-            lab.run("client", "until curl -fso /dev/null %s:8082 || curl -fso /dev/null %s:8082; do sleep 1; done"
-                    .formatted(others.stream().map(LabMachines::address).toArray()));
+            lab.run(
+                    "client",
+                    "until curl -fso /dev/null %s:8082 || curl -fso /dev/null %s:8082; do sleep 1; done"
+                            .formatted(others.stream().map(LabMachines::address).toArray()));
             assertThat(guestProcesses(others))
                     .satisfiesExactlyInAnyOrder(
                             one -> assertThat(one).contains("qemu-system").doesNotContain("http.server"),
-                            other -> assertThat(other).contains("http.server 8081", "http.server 8082").doesNotContain("qemu-system"));
+                            other -> assertThat(other)
+                                    .contains("http.server 8081", "http.server 8082")
+                                    .doesNotContain("qemu-system"));
             lab.on(node);
             awaitWell();
         }
@@ -169,11 +174,16 @@ class PlannedWorkOnMachinesIT {
     }
 
     private void expectNoFence() {
-        assertThat(holdfast("events --all --output json | grep -oE 'Node(Joined|Fenced)' | sort -u").strip()).isEqualTo("NodeJoined");
+        assertThat(holdfast("events --all --output json | grep -oE 'Node(Joined|Fenced)' | sort -u")
+                        .strip())
+                .isEqualTo("NodeJoined");
     }
 
     private void awaitWell() {
-        lab.run("client", "until " + HOLDFAST + "status > status; grep -q 'All is well' status && grep -q 'in sync' status; do sleep 3; done; cat status");
+        lab.run(
+                "client",
+                "until " + HOLDFAST
+                        + "status > status; grep -q 'All is well' status && grep -q 'in sync' status; do sleep 3; done; cat status");
     }
 
     private String holdfast(String arguments) {

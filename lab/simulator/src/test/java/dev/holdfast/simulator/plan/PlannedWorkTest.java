@@ -161,7 +161,9 @@ class PlannedWorkTest extends PlannedCluster {
         for (int step = 0; step < 200 && !run.state().plans().stop().byUps(); step++) {
             run.runUntil(run.now().plusMillis(100));
         }
-        assertThat(run.state().plans().stop()).extracting("byPerson", "powerOff").containsOnly(true);
+        assertThat(run.state().plans().stop())
+                .extracting("byPerson", "powerOff")
+                .containsOnly(true);
         assertThat(story()).isEqualTo("+db +web -web -db");
     }
 
@@ -179,6 +181,13 @@ class PlannedWorkTest extends PlannedCluster {
                 .endsWith("a", "b", "c");
         assertThat(places("db", "web")).isEqualTo("ab");
         assertThat(run.decided(NodeEvent.NodeFenced.class)).isEmpty();
+    }
+
+    @Test
+    void aRollingRebootDoesNotBeginWhileReplicationIsPaused() {
+        ask(new OperatorCommand.PauseReplication("db"));
+
+        assertThat(ask(new OperatorCommand.RebootCluster(null, false))).contains("refused", "replicate resume db");
     }
 
     @Test

@@ -58,7 +58,9 @@ final class ViewerSocket {
 
     @OnOpen
     void open(WebSocketSession session, HttpRequest<?> http) {
-        Keys keys = new Keys(new LinkedBlockingQueue<>(MOST_WAITING), ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
+        Keys keys = new Keys(
+                new LinkedBlockingQueue<>(MOST_WAITING),
+                ((NettyHttpRequest<?>) http).getChannelHandlerContext().executor());
         session.put(KEYS, keys);
         Request request = http.getAttribute(Request.ATTRIBUTE, Request.class).orElseThrow();
         Call call = http.getAttribute(Call.ATTRIBUTE, Call.class).orElseThrow();

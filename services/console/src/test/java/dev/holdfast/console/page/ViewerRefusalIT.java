@@ -30,7 +30,14 @@ class ViewerRefusalIT {
         Browser.orSkip();
         Reading well = SampleReadings.well();
         Readings readings = () -> well;
-        try (Server server = Server.bind(TestServer.LOOPBACK, Optional.empty(), SampleReadings.CONFIG, readings, new EmptyPast(), new Acts(), new Jobs(folder));
+        try (Server server = Server.bind(
+                        TestServer.LOOPBACK,
+                        Optional.empty(),
+                        SampleReadings.CONFIG,
+                        readings,
+                        new EmptyPast(),
+                        new Acts(),
+                        new Jobs(folder));
                 Browser browser = Browser.start(folder)) {
             Tab tab = browser.newTab();
             tab.open("http://127.0.0.1:" + server.port() + TestServer.serve(server, folder));

@@ -3,6 +3,7 @@ package dev.holdfast.node.host;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.guard.client.Answer;
@@ -47,6 +48,7 @@ public final class HostService implements AutoCloseable {
     private Map<String, Usage> usage = Map.of();
     private long measuredAt;
     private HostReport filed;
+    private long reportsFrom;
 
     /** @param plans as the log shows them by now */
     public HostService(
@@ -90,7 +92,7 @@ public final class HostService implements AutoCloseable {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
             }
-            report();
+            report(turn);
         } catch (ExecutionException | TimeoutException | RuntimeException notNow) {
             LOG.debug("The report on this host is not written yet: {}", notNow.toString());
         }
@@ -109,7 +111,7 @@ public final class HostService implements AutoCloseable {
         ups = ofUps == null ? UpsReading.NONE : UpsReading.ask(ofUps);
     }
 
-    private void report() throws ExecutionException, InterruptedException, TimeoutException {
+    private void report(long turn) throws ExecutionException, InterruptedException, TimeoutException {
         HostOrders.Outcome outcome = orders.outcome();
         HostFacts facts = new HostFacts(
                 capacity,
@@ -120,12 +122,20 @@ public final class HostService implements AutoCloseable {
                 mistake != null ? mistake : ups.problem());
         HostReport report = new HostReport(
                 node.node(), node.incarnation(), facts, ups.runtime(), usage, outcome.order(), outcome.failure());
-        if (!report.equals(filed) && topic.carries(report)) {
+        if (!topic.carries(report)) {
+            // The decision maker may learn of a new schema later than this process, and would refuse the report.
+            reportsFrom = turn + READS_EVERY;
+        } else if (turn >= reportsFrom && (!report.equals(filed) || turn % MEASURES_EVERY == 0 && !isOnLog())) {
             // One that is not acknowledged may still arrive.
             filed = null;
             topic.send(node.node(), report).get(READS_EVERY, TimeUnit.SECONDS);
             filed = report;
         }
+    }
+
+    private boolean isOnLog() {
+        HostState known = plans.get().hosts().get(node.node());
+        return known != null && known.boot() == node.incarnation().boot();
     }
 
     @Override

@@ -117,7 +117,7 @@ final class Departure {
     }
 
     private void requirePossible() throws IOException {
-        if (!machine.start().spec().machine().equals(guest.spec().machine())
+        if (!machine.hasDevicesOf(guest.spec())
                 || Files.exists(machine.sockets().addedDisks())) {
             throw new Impossible("its devices have changed since it was started");
         }

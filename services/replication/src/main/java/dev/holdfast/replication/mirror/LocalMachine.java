@@ -1,6 +1,9 @@
 package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.qemu.command.RunningDrives;
@@ -45,6 +48,33 @@ record LocalMachine(
     /** QEMU's name of each disk, by its file. */
     Map<String, String> disks() throws IOException {
         return new RunningDrives(start.spec().machine(), sockets).disks();
+    }
+
+    /** Whether a start with that specification would give the devices that it has now. */
+    boolean hasDevicesOf(GuestSpec wanted) {
+        return wanted.machine() != null
+                && devices(start.spec().machine()).equals(devices(wanted.machine()))
+                && !hasToGrow(wanted);
+    }
+
+    private static MachineSpec devices(MachineSpec machine) {
+        return machine.with(MachineSpec::freeze, false)
+                .with(
+                        MachineSpec::disks,
+                        machine.disks().stream()
+                                .map(disk -> disk.with(MachineDisk::sizeBytes, null))
+                                .toList());
+    }
+
+    /** Whether one of its disks is smaller than specified. */
+    boolean hasToGrow(GuestSpec wanted) {
+        return wanted.machine() != null
+                && wanted.machine().disks().stream()
+                        .filter(disk -> start.spec().machine().disks().stream()
+                                .anyMatch(own -> own.file().equals(disk.file())))
+                        .anyMatch(disk -> disk.sizeBytes() != null
+                                && disk.sizeBytes()
+                                        > live.resolve(disk.file()).toFile().length());
     }
 
     MonitorDialog monitor() throws IOException {

@@ -184,7 +184,7 @@ final class MachineMirror {
         Optional<Snapshot> base = snapshots.arrived(said.node()).filter(link::completes);
         if (failure.isPresent()) {
             failed(said.node(), linkedTo, failure.get());
-        } else if (disks.haveChanged() || disks.haveToGrow(guest.spec())) {
+        } else if (disks.haveChanged() || machine.hasToGrow(guest.spec())) {
             end("its disks change");
         } else if (targets.shouldLeave(guest, said.node())) {
             end(isWanted(guest) ? targets.whyLeaves() : null);
@@ -238,7 +238,8 @@ final class MachineMirror {
                 : guest.openMigration().isPresent()) {
             return;
         }
-        boolean stepsAside = !isWanted(guest) || disks.haveChanged() || disks.haveToGrow(guest.spec());
+        // QEMU cannot resize a disk while it is attached.
+        boolean stepsAside = !isWanted(guest) || disks.haveChanged() || machine.hasToGrow(guest.spec());
         Optional<NodeState> next = stepsAside ? Optional.empty() : targets.next(guest);
         if (next.isPresent()) {
             try {

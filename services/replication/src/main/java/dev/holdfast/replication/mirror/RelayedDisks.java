@@ -1,6 +1,5 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QuorumDrive;
 import java.io.Closeable;
@@ -64,20 +63,6 @@ final class RelayedDisks implements Closeable {
     /** Whether a disk came or grew while they were attached. */
     boolean haveChanged() throws IOException {
         return relay != null && !exports.equals(exports());
-    }
-
-    /** QEMU cannot resize a disk while it is attached. */
-    boolean haveToGrow(GuestSpec wanted) {
-        return wanted.machine() != null
-                && wanted.machine().disks().stream()
-                        .filter(disk -> machine.start().spec().machine().disks().stream()
-                                .anyMatch(own -> own.file().equals(disk.file())))
-                        .anyMatch(disk -> disk.sizeBytes() != null
-                                && disk.sizeBytes()
-                                        > machine.live()
-                                                .resolve(disk.file())
-                                                .toFile()
-                                                .length());
     }
 
     /** Writes that waited for an earlier process go on from here. */

@@ -85,7 +85,9 @@ class MachineMigrationTest {
             assertThat(new MigrationMonitor(target).awaitEnd()).isEqualTo("paused");
 
             Arrival.finishFor(machines.get("b"));
-            assertThat(new MigrationMonitor(target).status()).as("before the hand-over").isEqualTo("paused");
+            assertThat(new MigrationMonitor(target).status())
+                    .as("before the hand-over")
+                    .isEqualTo("paused");
             Departure.stay(machines.get("a"));
             assertThat(new MigrationMonitor(source).status()).isEqualTo("running");
 
@@ -94,7 +96,9 @@ class MachineMigrationTest {
             assertThat(new MigrationMonitor(target).status()).isEqualTo("running");
             target.ask("stop", "{}");
             Arrival.finishFor(machines.get("b"));
-            assertThat(new MigrationMonitor(target).status()).as("paused by a person").isEqualTo("paused");
+            assertThat(new MigrationMonitor(target).status())
+                    .as("paused by a person")
+                    .isEqualTo("paused");
         }
     }
 

@@ -155,7 +155,11 @@ final class RebootRules {
                                 state,
                                 guest -> guest.requested() == RequestedState.IGNORED
                                         && !guest.runners().isEmpty())
-                        .map(name -> name + " is ignored, so it would not be moved"));
+                        .map(name -> name + " is ignored, so it would not be moved"))
+                .or(() -> first(
+                                state,
+                                guest -> guest.isWanted() && guest.replication().isPaused())
+                        .map(name -> "the replication of " + name + " is paused; run 'replicate resume " + name + "'"));
     }
 
     private static Optional<String> stuck(ClusterState state, RollingReboot reboot) {
