@@ -67,6 +67,7 @@ class PlannedWorkOnMachinesIT {
         measure("a rolling reboot", () -> {
             LabProcess reboot = lab.start("client", HOLDFAST + "cluster reboot --run 'cat /proc/self/cgroup'");
             for (String node : NODES) {
+                reboot.awaitOutput("(?m)^" + node + " reboots");
                 switchOffOnceDown(node);
                 lab.on(node);
                 assertThat(lab.run(node, "cat /var/lib/holdfast/*/logs/host.log"))

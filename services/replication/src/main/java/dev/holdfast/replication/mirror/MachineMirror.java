@@ -46,6 +46,9 @@ final class MachineMirror {
     private final Thread thread;
     private MirrorDuty duty;
     private Incarnation linkedTo;
+    /** Transfers that had failed before this link was made, as they do while a node reboots. */
+    private int failedBefore;
+
     private Duration saidAt;
     private CompletableFuture<Snapshot> snapshot;
     private volatile Departure departure;
@@ -205,7 +208,7 @@ final class MachineMirror {
         if (guest.mirror() != null && guest.mirror().isAfter(said)) {
             return Optional.of(String.valueOf(guest.mirror().reason()));
         }
-        boolean hasNoBase = snapshots.failures(said.node()) >= MOST_FAILED_TRANSFERS
+        boolean hasNoBase = snapshots.failures(said.node()) >= failedBefore + MOST_FAILED_TRANSFERS
                 || snapshot != null
                         && snapshot.isDone()
                         && (snapshot.isCompletedExceptionally() || snapshots.isDropped(said.node(), snapshot.join()));
@@ -282,6 +285,7 @@ final class MachineMirror {
         disks.sendTo(new MirrorLink(tunnel, () -> LockSupport.unpark(thread)));
         duty.syncing(target, generation);
         linkedTo = incarnation;
+        failedBefore = snapshots.failures(target);
         snapshot = null;
     }
 
