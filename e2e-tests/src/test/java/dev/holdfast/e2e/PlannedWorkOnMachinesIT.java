@@ -27,7 +27,7 @@ class PlannedWorkOnMachinesIT {
     private static final List<String> NODES = LabMachines.VOTERS;
     private static final String HOLDFAST = "HOLDFAST_DATA=$HOME/cluster holdfast ";
     private static final String UPS = "rack@" + LabMachines.address("client");
-    private static final String GUESTS = "pgrep -a 'qemu-system|python3'; true";
+    private static final String GUESTS = "pgrep -af '[q]emu-system-x86|[h]ttp.server'; true";
 
     private LabMachines lab;
     private LabDatabase database;
@@ -84,6 +84,7 @@ class PlannedWorkOnMachinesIT {
     @Order(2)
     void noGuestEndsInTwoMinutesWithoutCables() {
         List<String> before = guestProcesses(NODES);
+        assertThat(before.toString()).contains("qemu-system", "http.server");
         holdfast("disarm --for 2h --why 'new switch'");
         measure("the nodes' cables out", () -> {
             NODES.forEach(node -> lab.cable(node, "eth0", false));

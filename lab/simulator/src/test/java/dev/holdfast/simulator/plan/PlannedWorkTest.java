@@ -197,6 +197,9 @@ class PlannedWorkTest extends PlannedCluster {
         pass(90);
 
         assertThat(status()).contains("halted: db cannot leave");
+        ask(new OperatorCommand.CancelReboot());
+        ask(new OperatorCommand.EndMaintenance("a"));
+        assertThat(guest("db").waiting()).isNull();
         assertThat(story()).isEqualTo("+db +web");
     }
 }

@@ -108,7 +108,7 @@ public final class Fold {
                 fencedGuests(outageBegins(state, node), node, fenced.storedText()).withNode(node.with(Liveness.FENCED));
             case NodeEvent.NodeDraining draining -> triedAgain(state, node).withNode(node.withDraining());
             case NodeEvent.MaintenanceBegun begun -> triedAgain(state, node).withNode(node.withMaintenance(true));
-            case NodeEvent.MaintenanceEnded ended -> state.withNode(node.withMaintenance(false));
+            case NodeEvent.MaintenanceEnded ended -> drainWaitsOver(state, node).withNode(node.withMaintenance(false));
             case NodeEvent.NodeShuttingDown leaving -> state.withNode(node.withShutdown(leaving.policy()));
             case NodeEvent.PoolChanged changed ->
                 poolWaitsOver(state, changed).withNode(node.withPool(changed.verdict()));
@@ -140,6 +140,14 @@ public final class Fold {
 
     private static ClusterState triedAgain(ClusterState state, NodeState node) {
         return edited(state, state.guestsOn(node.name()), guest -> guest.migration() != null, MirrorFold::forgetFailure);
+    }
+
+    /** Its guests need not leave any more. Older releases report no host, so their journals replay the same. */
+    private static ClusterState drainWaitsOver(ClusterState state, NodeState node) {
+        Predicate<GuestState> waited = guest -> guest.waiting() != null
+                && guest.phase() instanceof GuestPhase.Running
+                && state.plans().hosts().containsKey(node.name());
+        return edited(state, state.guestsOn(node.name()), waited, edit -> edit.waiting = null);
     }
 
     private static LogTimer sinceLastBeat(NodeState node) {
