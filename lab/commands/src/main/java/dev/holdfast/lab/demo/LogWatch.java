@@ -46,6 +46,7 @@ final class LogWatch implements AutoCloseable {
     };
     private final Map<String, List<ReplicaReport.Replicated>> transfers = new HashMap<>();
     private final Map<String, Long> pauses = new HashMap<>();
+    private String setAsideFailure;
     private volatile boolean closed;
 
     private LogWatch(ClusterAccess access, Consumer<Decided> listener) {
@@ -104,6 +105,11 @@ final class LogWatch implements AutoCloseable {
     /** How long the guest stood still for that snapshot, in milliseconds. */
     synchronized Optional<Long> pauseOf(Snapshot snapshot) {
         return Optional.ofNullable(pauses.get(snapshot.id()));
+    }
+
+    /** The reason that a node last gave for not setting a volume aside. */
+    synchronized Optional<String> lastSetAsideFailure() {
+        return Optional.ofNullable(setAsideFailure);
     }
 
     private void follow() {
@@ -167,6 +173,7 @@ final class LogWatch implements AutoCloseable {
                 }
             }
             case ReplicaReport.SnapshotTaken taken -> pauses.put(taken.snapshot().id(), taken.pauseMs());
+            case ReplicaReport.SetAsideFailed failed -> setAsideFailure = failed.reason();
             default -> { }
         }
     }

@@ -41,6 +41,7 @@ import java.util.function.Consumer;
 public final class Rehearsal {
 
     private static final Duration LOAD_WITHIN = Duration.ofSeconds(30);
+    private static final Duration SET_ASIDE_WITHIN = Duration.ofMinutes(1);
     private static final Duration ROLES_WITHIN = Duration.ofSeconds(60);
     /** A run that misses its limit is measured on for this long: by how much it missed is worth knowing. */
     private static final Duration BEYOND_LIMIT = Duration.ofSeconds(60);
@@ -139,14 +140,26 @@ public final class Rehearsal {
         narrator.say("Switching " + victim + " on again");
         int before = cluster.log().count();
         int received = cluster.log().transfers(victim).size();
+        boolean superseded = cluster.state()
+                .filter(guest -> guest.liveCopies().contains(victim) && !guest.hasNewestVolumeOn(victim))
+                .isPresent();
         cluster.restore(victim);
-        Optional<Return> back = decisionsFrom(before).stream()
-                .map(decided -> decided.decision().event())
-                .filter(event -> event instanceof GuestEvent.VolumeSetAside aside && aside.node().equals(victim))
-                .map(event -> back((GuestEvent.VolumeSetAside) event, received))
-                .findFirst();
+        // A node receives replicas before its old volume is set aside, so a whole cluster does not prove that it is.
+        if (superseded && !Waiting.until(() -> setAside(before).isPresent(), SET_ASIDE_WITHIN, LOOK)) {
+            throw Failure.failed(victim + " has not set its old volume aside after " + SET_ASIDE_WITHIN.toSeconds() + " s: "
+                    + cluster.log().lastSetAsideFailure().orElse("it reported no failure"));
+        }
+        Optional<Return> back = setAside(before).map(aside -> back(aside, received));
         back.ifPresent(returned -> returned.print(narrator, victim, lost.cardinality()));
         return back;
+    }
+
+    private Optional<GuestEvent.VolumeSetAside> setAside(int from) {
+        return decisionsFrom(from).stream()
+                .map(decided -> decided.decision().event())
+                .filter(event -> event instanceof GuestEvent.VolumeSetAside aside && aside.node().equals(victim))
+                .map(GuestEvent.VolumeSetAside.class::cast)
+                .findFirst();
     }
 
     private Return back(GuestEvent.VolumeSetAside aside, int received) {
