@@ -4,7 +4,6 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Aside;
-import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -52,17 +51,6 @@ public final class Supersession {
     }
 
     private Optional<Aside> setAside(Command command) throws IOException {
-        String name = command.epoch() + "-superseded";
-        if (!driver.hasLive(command.guest())) {
-            // An earlier run may have come as far as the rename.
-            return driver.asides(command.guest()).stream()
-                    .filter(aside -> aside.name().equals(name))
-                    .findFirst();
-        }
-        if (driver.dropLiveHeldBy(command.guest(), command.promoted())) {
-            return Optional.empty();
-        }
-        Divergence divergence = driver.divergence(command.guest(), command.promoted());
-        return Optional.of(driver.setAside(command.guest(), name, divergence));
+        return driver.supersede(command.guest(), command.epoch() + "-superseded", command.promoted());
     }
 }

@@ -185,6 +185,21 @@ public interface VolumeDriver {
     boolean dropLiveHeldBy(String guest, String snapshot) throws IOException;
 
     /**
+     * Sets live aside under that name, or deletes it if the snapshot holds all of it. Can be run again after a power cut.
+     *
+     * @return what was kept
+     */
+    default Optional<Aside> supersede(String guest, String name, String snapshot) throws IOException {
+        if (!hasLive(guest)) {
+            // An earlier run may have come as far as the rename.
+            return asides(guest).stream().filter(aside -> aside.name().equals(name)).findFirst();
+        }
+        return dropLiveHeldBy(guest, snapshot)
+                ? Optional.empty()
+                : Optional.of(setAside(guest, name, divergence(guest, snapshot)));
+    }
+
+    /**
      * Deletes old snapshots. Kept are the newest {@code keep}, the newest common one of every node, those named, and
      * those in use.
      *

@@ -23,10 +23,11 @@ final class ReplicaEnd {
     Optional<String> becomes(GuestState state, Snap base, List<StreamHead.Part> children) throws IOException {
         datasets.lock.lock();
         try {
-            GuestState ending = state;
-            if (!isIn(state, base, children)) {
-                if (!destroyForeignSnapshots(state, base, children)) {
-                    datasets.forkReplica(state, base);
+            // The state was read before the lock was taken: live may have been set aside since.
+            GuestState ending = isIn(state, base, children) ? state : datasets.state();
+            if (!isIn(ending, base, children)) {
+                if (!destroyForeignSnapshots(ending, base, children)) {
+                    datasets.forkReplica(ending, base);
                 }
                 ending = datasets.state();
             }

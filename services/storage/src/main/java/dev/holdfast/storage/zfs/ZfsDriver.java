@@ -357,6 +357,12 @@ public final class ZfsDriver implements VolumeDriver {
         return withLive(guest, live -> live.dropHeldBy(snapshot));
     }
 
+    /** Under one lock: a receive between the steps would take live's snapshots away, and then write while it is renamed. */
+    @Override
+    public Optional<Aside> supersede(String guest, String name, String snapshot) throws IOException {
+        return withDatasets(guest, _ -> VolumeDriver.super.supersede(guest, name, snapshot));
+    }
+
     @Override
     public void discardLive(String guest) throws IOException {
         deleteAside(guest, SURPLUS);

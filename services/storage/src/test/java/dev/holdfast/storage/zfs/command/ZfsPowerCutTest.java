@@ -21,11 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Ends every operation before each command that changes a pool and after the last, opens the driver again as after a
@@ -251,6 +254,27 @@ class ZfsPowerCutTest {
             again.promote(3);
             assertThat(FileTrees.describe(again.live())).as(cut).isEqualTo(nextContent);
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MANIFEST_READ", "TREE_SYNCED"})
+    void aReturnedNodeIsSetAsideWhileItReceives(Steps.Step during) throws Exception {
+        anOwner();
+        String node = aDivergedNode(owner.stream(Optional.empty(), first.id()));
+        Files.write(owner.live().resolve("since"), new byte[20_000]);
+        StoredSnapshot next = owner.snapshot(2, 1);
+        AtomicReference<Store> returned = new AtomicReference<>();
+        returned.set(pools.open(node, Pools.COMMANDS, step -> {
+            if (step == during) {
+                returned.get().driver.supersede(Store.GUEST, "2-superseded", first.id());
+            }
+        }));
+
+        returned.get().receiveWhole(owner.stream(Optional.of(first.id()), next.id()));
+
+        assertThat(returned.get().live().resolveSibling("aside").resolve("2-superseded/late")).hasSize(30_000);
+        returned.get().promote(3);
+        assertThat(FileTrees.describe(returned.get().live())).isEqualTo(FileTrees.describe(owner.live()));
     }
 
     /** A node that ran the guest from the first snapshot on and wrote what nobody else has. */
