@@ -41,6 +41,22 @@ tests:
               summary: No other node could start guest shop if its node fails.
               action: holdfast status names what each node lacks.
 
+  - name: a missing mirror and a disarmed cluster are named
+    interval: 15s
+    input_series:
+      - {series: 'holdfast_quorate{node="b",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_quorate{node="c",instance="c:19095"}', values: '0x80'}
+      - {series: 'holdfast_disarmed{node="b",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_guest_mirror_missing{guest="shop",instance="b:19095"}', values: '1x80'}
+      - {series: 'holdfast_guest_mirror_missing{guest="db",instance="b:19095"}', values: '0x80'}
+      - {series: 'holdfast_guest_mirror_missing{guest="db",instance="c:19095"}', values: '1x80'}
+    promql_expr_test:
+      - expr: 'sum by (alertname, guest) (ALERTS{alertstate="firing"})'
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="HoldfastMirrorMissing", guest="shop"}', value: 1}
+          - {labels: '{alertname="HoldfastDisarmed"}', value: 1}
+
   - name: a live node needs one usable fence level
     interval: 15s
     input_series:

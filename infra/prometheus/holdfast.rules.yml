@@ -163,6 +163,20 @@ groups:
         annotations:
           summary: "No other node could start guest {{ $labels.guest }} if its node fails."
           action: "holdfast status names what each node lacks."
+      - alert: HoldfastMirrorMissing
+        expr: max by (guest) (holdfast_guest_mirror_missing and on (instance) (holdfast_quorate == 1)) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Guest {{ $labels.guest }} has no mirror in sync, so only one node has its newest data."
+          action: "holdfast status says why."
+      - alert: HoldfastDisarmed
+        expr: max(holdfast_disarmed) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster is disarmed: no guest fails over."
+          action: "Run holdfast arm when the work is done."
       - alert: HoldfastFailedOver
         expr: max by (guest) (increase(holdfast_failover_duration_seconds_count[10m])) > 0
         labels: {severity: info}

@@ -2,6 +2,7 @@ package dev.holdfast.node.metrics;
 
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.health.FenceFindings;
+import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
@@ -98,6 +99,7 @@ public final class Metrics implements AutoCloseable {
             own(sample);
             cluster(sample);
             readiness(sample);
+            protection(sample);
             fencing(sample);
             backups(sample, now);
             pool(sample, now);
@@ -153,18 +155,27 @@ public final class Metrics implements AutoCloseable {
                 states.put(Tags.of("node", each.name(), "state", lower(state)), state == each.liveness() ? 1 : 0)));
         gauge("holdfast_node_state", "1 for the state that the log says the node is in.", states);
         Map<Tags, Integer> phases = new HashMap<>();
+        boolean stopped = sample.cluster().filter(view -> view.plans().stop() != null).isPresent();
         Map<Tags, Double> wanted = new HashMap<>();
         Map<Tags, Double> answering = new HashMap<>();
         guests.forEach(each -> {
             String phase = phase(each.phase());
             PHASES.forEach(name -> phases.put(Tags.of("guest", each.name(), "phase", name), name.equals(phase) ? 1 : 0));
-            wanted.put(Tags.of("guest", each.name()), flag(each.isWanted()));
+            wanted.put(Tags.of("guest", each.name()), flag(each.isWanted() && !stopped));
             answering.put(Tags.of("guest", each.name()),
                     flag(each.phase() instanceof GuestPhase.Running running && running.answering()));
         });
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
-        gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner and not in error.", wanted);
+        gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner, not in error, and the cluster is not stopped.", wanted);
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void protection(Sample sample) {
+        one("holdfast_disarmed", "1 if the cluster is disarmed, and nothing fails over.",
+                flag(sample.cluster().filter(view -> view.plans().disarming() != null).isPresent()));
+        gauge("holdfast_guest_mirror_missing", "1 if a machine that should be mirrored runs without a mirror in sync.",
+                sample.guests().stream().collect(Collectors.toMap(
+                        guest -> Tags.of("guest", guest.name()), guest -> flag(GuestFindings.lacksMirror(guest)))));
     }
 
     private void readiness(Sample sample) {

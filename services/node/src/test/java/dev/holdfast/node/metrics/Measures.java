@@ -1,5 +1,6 @@
 package dev.holdfast.node.metrics;
 
+import dev.holdfast.backup.work.TestGuests;
 import dev.holdfast.core.event.Cause;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
@@ -52,7 +53,7 @@ public final class Measures implements AutoCloseable {
 
     static GuestState guest(String name, GuestPhase phase, Replication replication) {
         return new GuestState(
-                name, null, RequestedState.STARTED, false, phase, List.of(), List.of(), null, Map.of(), Set.of(), null,
+                name, TestGuests.spec(name, ""), RequestedState.STARTED, false, phase, List.of(), List.of(), null, Map.of(), Set.of(), null,
                 Map.of(), null, null, 0, Attempts.NONE, null, null, false, replication);
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.backup.work.TestGuests;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent;
@@ -10,12 +11,17 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.StorageState;
 import dev.holdfast.replication.CopyStatus;
+import dev.holdfast.spec.GuestSpecFile;
+import dev.holdfast.spec.GuestSpecReading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +83,37 @@ class MetricsTest {
         node.copies = List.of();
 
         assertThat(node.text()).doesNotContain("holdfast_replication_");
+    }
+
+    @Test
+    void aMachineThatRunsWithoutItsMirrorIsNamed() {
+        GuestSpecReading machine = GuestSpecFile.parse(
+                "db", "{name: db, port: 1, probe: {kind: tcp}, machine: {memory: 1G, disks: [{file: a.raw}]},"
+                        + " replication: {mode: synchronous}}");
+        assertThat(machine).isInstanceOfSatisfying(GuestSpecReading.Accepted.class, read -> node.guests = List.of(
+                TestGuests.runningOn("a", 1, read.spec()), TestGuests.runningOn("a", 2, TestGuests.spec("web", ""))));
+
+        assertThat(node.values())
+                .containsEntry("holdfast_guest_mirror_missing{guest=\"db\"}", 1.0)
+                .containsEntry("holdfast_guest_mirror_missing{guest=\"web\"}", 0.0);
+    }
+
+    @Test
+    void disarmingShowsAndAStoppedClusterWantsNoGuest() {
+        node.guests = List.of(TestGuests.runningOn("a", 1, TestGuests.spec("web", "")));
+
+        assertThat(valuesUnder(Plans.NONE.with(Plans::disarming, new Disarming("root", "new switch", Duration.ZERO))))
+                .containsEntry("holdfast_disarmed{node=\"a\"}", 1.0)
+                .containsEntry("holdfast_guest_wanted{guest=\"web\"}", 1.0);
+        ClusterStop stop = new ClusterStop("root", true, false, false, ClusterStop.Stage.STOPPING, Duration.ZERO, Map.of());
+        assertThat(valuesUnder(Plans.NONE.with(Plans::stop, stop)))
+                .containsEntry("holdfast_disarmed{node=\"a\"}", 0.0)
+                .containsEntry("holdfast_guest_wanted{guest=\"web\"}", 0.0);
+    }
+
+    private Map<String, Double> valuesUnder(Plans plans) {
+        node.cluster = Optional.of(new ClusterView(null, false, null, null, 0, List.of(), null, null, plans));
+        return node.values();
     }
 
     @Test
