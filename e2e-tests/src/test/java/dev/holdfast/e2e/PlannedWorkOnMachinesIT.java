@@ -43,7 +43,7 @@ class PlannedWorkOnMachinesIT {
         NODES.forEach(node -> lab.write(node, "/var/lib/holdfast/" + node + "/host.yaml", """
                 poweroff: systemd-run sh -c 'systemctl stop holdfast@%s; touch /run/down'
                 reboot: systemd-run sh -c 'systemctl stop holdfast@%<s; touch /run/down'
-                run: [cat /proc/self/cgroup]
+                run: ["echo parent ${PPID}."]
                 ups: %s
                 """.formatted(node, UPS)));
         database.add();
@@ -65,14 +65,13 @@ class PlannedWorkOnMachinesIT {
     void allHostsRebootWithoutABootOfTheDatabase() {
         String boot = database.startTime();
         measure("a rolling reboot", () -> {
-            LabProcess reboot = lab.start("client", HOLDFAST + "cluster reboot --run 'cat /proc/self/cgroup'");
+            LabProcess reboot = lab.start("client", HOLDFAST + "cluster reboot --run 'echo parent ${PPID}.'");
             for (String node : NODES) {
                 reboot.awaitOutput("(?m)^" + node + " reboots");
                 switchOffOnceDown(node);
                 lab.on(node);
                 assertThat(lab.run(node, "cat /var/lib/holdfast/*/logs/host.log"))
-                        .contains(".scope")
-                        .doesNotContain("/holdfast@");
+                        .contains("parent 1.");
             }
             assertThat(reboot.await(0)).contains("all hosts are rebooted");
         });

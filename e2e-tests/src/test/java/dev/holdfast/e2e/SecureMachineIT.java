@@ -81,6 +81,13 @@ class SecureMachineIT {
 
             String second = cluster.owner();
             cluster.holdfast(0, "replicate", "now", GUEST);
+            cluster.await(
+                    "the migration's mirror has ended",
+                    Duration.ofMinutes(1),
+                    () -> cluster.guest()
+                            .filter(guest -> guest.openMigration().isEmpty()
+                                    && !guest.mirror().takesWrites())
+                            .isPresent());
             cluster.kill(second);
             expectElsewhere(cluster, second, identity);
             assertThat(generationId(cluster)).isNotEqualTo(generation);

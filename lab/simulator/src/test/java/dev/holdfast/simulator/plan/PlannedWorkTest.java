@@ -140,6 +140,49 @@ class PlannedWorkTest extends PlannedCluster {
     }
 
     @Test
+    void aGuestThatCannotLeaveALowBatteryStopsUntilThePowerReturns() {
+        declare(with(on("a", "db"), NodeRules::allowed, "a"));
+        ups(UpsStatus.LOW, "a");
+        pass(60);
+        assertThat(story()).isEqualTo("+db +web -db");
+
+        ups(UpsStatus.ONLINE, "a");
+        pass(10);
+        assertThat(story()).isEqualTo("+db +web -db +db");
+    }
+
+    @Test
+    void aHostOnMainsStaysOnWhenTheOthersGoOff() {
+        ups(UpsStatus.LOW, "a", "b");
+        for (int step = 0; step < 900 && !status().contains("is STOPPED"); step++) {
+            run.runUntil(run.now().plusMillis(100));
+        }
+        assertThat(NODES)
+                .filteredOn(node -> run.state()
+                        .plans()
+                        .stop()
+                        .switchesOff(node, run.state().node(node).incarnation()))
+                .containsExactly("a", "b");
+
+        pass(3);
+        ups(UpsStatus.ONLINE, "a", "b");
+        pass(90);
+        assertThat(story()).isEqualTo("+db +web -web -db +db +web");
+    }
+
+    @Test
+    void whatStoppedForABatteryStartsAgainWhileDisarmed() {
+        declare(on("c", "lab").with(GuestSpec::stopOnBattery, true));
+        ask(DISARM);
+        ups(UpsStatus.BATTERY, "c");
+        pass(30);
+        ups(UpsStatus.ONLINE, "c");
+        pass(10);
+
+        assertThat(story()).isEqualTo("+db +web +lab -lab +lab");
+    }
+
+    @Test
     void powerThatReturnsMidwayStartsEverythingAgain() {
         ups(UpsStatus.LOW, "a", "b", "c");
         for (int step = 0; step < 200 && run.state().plans().stop() == null; step++) {

@@ -2,6 +2,7 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.GuestPlan;
@@ -76,13 +77,26 @@ public final class PlanFold {
             case GuestEvent.GuestRequested e -> requested(state, edit, e.state());
             case GuestEvent.GuestUnanswering _
             when state.plans().disarming() != null -> plan.with(GuestPlan::silent, true);
-            case GuestEvent.GuestAnswering _ when plan.silent() -> plan.with(GuestPlan::silent, false);
+            case GuestEvent.GuestAnswering _, SupervisionEvent.ProbeExcused _
+            when plan.silent() -> plan.with(GuestPlan::silent, false);
+            case GuestEvent.StopGuest e
+            when state.plans().disarming() != null && isForPower(state, edit, e) ->
+                plan.with(GuestPlan::released, true);
             case GuestEvent.MoveBegun e -> moving(state, edit, e.move());
             case GuestEvent.MoveEnded e
             when !e.arrived() && edit.move != null && edit.move.cause() != null ->
                 plan.with(GuestPlan::restsUntil, now.plus(REST));
             default -> plan;
         };
+    }
+
+    /** Such a guest has not died, so it starts again in a disarmed cluster too. */
+    private static boolean isForPower(ClusterState state, GuestEdit edit, GuestEvent.StopGuest stop) {
+        NodeState node = state.node(stop.node());
+        return !stop.failing()
+                && (state.plans().stop() != null
+                        || state.plans().isLosingPower(node)
+                        || edit.spec.stopOnBattery() && state.plans().ups(node).isOnBattery());
     }
 
     private static GuestPlan waiting(GuestPlan plan, String reason, Duration now) {

@@ -57,7 +57,9 @@ final class PlanFindings {
             return ofCluster(
                     true,
                     "STILL DISARMED: waiting for " + (awaited.isEmpty() ? "the probes" : awaited),
-                    "bring that node back; if it has no power, run 'fence confirm NODE'");
+                    awaited.isEmpty()
+                            ? "wait until each guest that did not answer has been probed again"
+                            : "bring that node back; if it has no power, run 'fence confirm NODE'");
         }
         return ofCluster(
                 left.plus(OVERDUE).isNegative(),

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @param byUps whether a low battery caused it, or added the power-off to a person's
  * @param since when its stage began, by the cluster's clock
- * @param boots the boot counter of each node then
+ * @param boots the boot counter of each node then, without those that stay on because they have power
  */
 public record ClusterStop(
         String who,

@@ -37,4 +37,11 @@ public record Plans(
         }
         return reboot == null ? null : "a rolling reboot is not finished; 'cluster reboot --cancel' ends it";
     }
+
+    /** Whether its guests have to leave or stop, because its battery is nearly empty. */
+    public boolean isLosingPower(NodeState node) {
+        return host(node)
+                .filter(host -> host.drained() && host.facts().ups() == UpsStatus.LOW)
+                .isPresent();
+    }
 }

@@ -9,7 +9,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +22,18 @@ final class HostOrders {
     private static final int LOOKS = 3;
 
     /**
-     * What came of an order of a rolling reboot.
+     * What came of an order.
      *
+     * @param order its number in a rolling reboot; 0 for the order to go off
      * @param failure null if it succeeded
      */
-    record Outcome(long order, String failure) {}
+    record Outcome(long order, String failure) {
+        static final Outcome NONE = new Outcome(0, null);
+
+        boolean isFailedPowerOff() {
+            return order == 0 && failure != null;
+        }
+    }
 
     /** @param line null if it is not allowed */
     private record Order(String id, long number, String line, boolean endsHost) {}
@@ -38,7 +44,7 @@ final class HostOrders {
     private final Path output;
     private String seen = "";
     private int looks;
-    private volatile Outcome outcome = new Outcome(0, null);
+    private volatile Outcome outcome = Outcome.NONE;
 
     HostOrders(String node, Incarnation incarnation, NodeFolder folder) {
         this.node = node;
@@ -56,9 +62,12 @@ final class HostOrders {
         Order order = orderOf(plans, allowed);
         looks = order != null && order.id().equals(seen) ? looks + 1 : 1;
         seen = order == null ? "" : order.id();
+        if (looks == 1 && outcome.isFailedPowerOff()) {
+            outcome = Outcome.NONE;
+        }
         if (looks == LOOKS) {
             try {
-                begin(order);
+                begin(order, plans.stop() != null && plans.stop().byUps());
             } catch (IOException failed) {
                 end(order, failed.getMessage());
             }
@@ -86,7 +95,7 @@ final class HostOrders {
     }
 
     /** Nothing here ever ends the command: half an update is worse than a late one. */
-    private void begin(Order order) throws IOException {
+    private void begin(Order order, boolean byUps) throws IOException {
         if (Files.exists(begun) && Files.readString(begun).equals(order.id())) {
             end(order, order.endsHost() ? null : "the node was restarted while the command ran; see its logs/host.log");
             return;
@@ -96,18 +105,16 @@ final class HostOrders {
             throw new IOException("host.yaml does not allow it");
         }
         LOG.info("This host runs: {}", order.line());
-        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "umask 022; " + order.line()));
-        if (!order.endsHost() && Files.readString(Path.of("/proc/self/cgroup")).contains("/holdfast@")) {
-            // An update may restart this unit, and systemd then kills all that is in it.
-            words.addAll(0, List.of("systemd-run", "--scope", "--quiet"));
+        if (!order.endsHost()) {
+            Files.writeString(output, "");
         }
-        new ProcessBuilder(words)
-                .redirectInput(new File("/dev/null"))
+        ProcessBuilder command = new ProcessBuilder(words(order));
+        if (byUps) {
+            command.environment().put("HOLDFAST_BY_UPS", "1");
+        }
+        command.redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
-                .redirectOutput(
-                        order.endsHost()
-                                ? ProcessBuilder.Redirect.appendTo(output.toFile())
-                                : ProcessBuilder.Redirect.to(output.toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start()
                 .onExit()
                 .thenAccept(ended -> end(
@@ -116,6 +123,25 @@ final class HostOrders {
                                 ? null
                                 : "'" + order.line() + "' ended with " + ended.exitValue()
                                         + "; see its logs/host.log"));
+    }
+
+    /** An update may restart the node's unit, which kills all its descendants. So it runs as a service of its own. */
+    private List<String> words(Order order) throws IOException {
+        String script = "umask 022; " + order.line();
+        if (order.endsHost() || !Files.readString(Path.of("/proc/self/cgroup")).contains("/holdfast@")) {
+            return List.of("/bin/sh", "-c", script);
+        }
+        // Only --wait outlasts an update of systemd, but it needs D-Bus. A single $ is expanded by systemd.
+        String waiting = Files.exists(Path.of("/run/dbus/system_bus_socket")) ? "--wait" : "--service-type=oneshot";
+        return List.of(
+                "systemd-run",
+                waiting,
+                "--collect",
+                "--quiet",
+                "--property=StandardOutput=append:" + output.toAbsolutePath(),
+                "/bin/sh",
+                "-c",
+                script.replace("$", "$$"));
     }
 
     private void end(Order order, String failure) {

@@ -113,13 +113,14 @@ public final class HostService implements AutoCloseable {
 
     private void report(long turn) throws ExecutionException, InterruptedException, TimeoutException {
         HostOrders.Outcome outcome = orders.outcome();
+        String problem = mistake != null ? mistake : ups.problem();
         HostFacts facts = new HostFacts(
                 capacity,
-                allowed.poweroff() != null,
+                allowed.poweroff() != null && !outcome.isFailedPowerOff(),
                 allowed.reboot() != null,
                 allowed.run(),
                 ups.status(),
-                mistake != null ? mistake : ups.problem());
+                outcome.isFailedPowerOff() ? "it did not go off: " + outcome.failure() : problem);
         HostReport report = new HostReport(
                 node.node(), node.incarnation(), facts, ups.runtime(), usage, outcome.order(), outcome.failure());
         if (!topic.carries(report)) {

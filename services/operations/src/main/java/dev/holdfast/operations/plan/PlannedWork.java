@@ -6,6 +6,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
@@ -55,10 +56,14 @@ public record PlannedWork(OperationContext context) {
     public Operator.Answer arm() {
         Operator.Answer answer = ask(new OperatorCommand.Arm());
         follow(
-                state -> Optional.ofNullable(state.plans().disarming())
-                        .map(_ -> awaited(state).orElse("waiting for the probes")),
+                state -> Optional.ofNullable(state.plans().disarming()).flatMap(_ -> awaited(state)),
                 context.patience(),
                 "Bring that node back; if it has no power, run 'fence confirm NODE'");
+        follow(
+                state -> Optional.ofNullable(state.plans().disarming())
+                        .map(_ -> awaited(state).orElse("waiting for the probes")),
+                null,
+                "");
         return answer.withText("the cluster is armed");
     }
 
@@ -102,13 +107,22 @@ public record PlannedWork(OperationContext context) {
                         ? before.plans().reboot().left()
                         : before.settings().nodes())
                 .stream()
-                        .filter(node -> after.node(node).incarnation().boot()
-                                == before.node(node).incarnation().boot())
+                        .filter(node -> after.node(node).incarnation().boot() == bootBefore(before, node))
                         .toList();
         if (!left.isEmpty()) {
             throw Failure.failed("the rolling reboot was cancelled before " + String.join(", ", left));
         }
         return answer.withText("all hosts are rebooted");
+    }
+
+    /** The node whose turn it is may have booted already. */
+    private static long bootBefore(ClusterState state, String node) {
+        RollingReboot reboot = state.plans().reboot();
+        return reboot != null
+                        && reboot.stage() == RollingReboot.Stage.REBOOTING
+                        && reboot.node().equals(node)
+                ? reboot.boot()
+                : state.node(node).incarnation().boot();
     }
 
     private static Optional<String> awaited(ClusterState state) {

@@ -14,6 +14,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
+import dev.holdfast.core.state.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,8 +45,7 @@ public final class Migrations {
     static Optional<String> failure(ClusterState state, GuestState guest, Runner runner) {
         return Optional.ofNullable(guest.migration())
                 .filter(last -> last.source().equals(runner) && last.failure() != null)
-                .filter(last -> isLive(state, last.target())
-                        && state.node(runner.node()).shutdown() == null)
+                .filter(last -> isLive(state, last.target()) && !isGoingDown(state, runner))
                 .map(last -> "its " + last + "; run 'guest switchover " + guest.name()
                         + "', with --cold to restart it there");
     }
@@ -191,8 +191,12 @@ public final class Migrations {
     }
 
     private static boolean hasToLeave(ClusterState state, Move move, Runner source) {
-        return move.purpose() == Move.Purpose.EVACUATION
-                || state.node(source.node()).shutdown() != null;
+        return move.purpose() == Move.Purpose.EVACUATION || isGoingDown(state, source);
+    }
+
+    private static boolean isGoingDown(ClusterState state, Runner source) {
+        NodeState node = state.node(source.node());
+        return node.shutdown() != null || state.plans().isLosingPower(node);
     }
 
     private static void stopTarget(Turn turn, GuestState guest) {

@@ -242,6 +242,9 @@ public final class NextStep {
         if (candidates.best() == null && node.shutdown() == ShutdownPolicy.FAILOVER) {
             return stop(turn, guest, runner, runner.node() + " is being shut down and no node can take the guest");
         }
+        if (candidates.best() == null && turn.state().plans().isLosingPower(node)) {
+            return stop(turn, guest, runner, "the UPS of " + runner.node() + " is nearly empty and no node can take the guest");
+        }
         if (candidates.best() == null) {
             return waits(turn, guest, runner.node() + " is " + node.closed() + " and no node can take the guest",
                     candidates.refused());

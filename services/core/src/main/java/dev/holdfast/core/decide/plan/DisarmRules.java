@@ -13,6 +13,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 
 /** Switches protection off and on: rules D1 to D4. Each is a version of the settings, so heartbeats show who has taken it on. */
@@ -104,7 +105,8 @@ final class DisarmRules {
             return;
         }
         if (!state.settings().disarmed()) {
-            if (Disarming.awaited(state).isEmpty() && PlanRules.hasPassed(state, disarming.until(), Duration.ZERO)) {
+            if (Disarming.awaited(state).isEmpty()
+                    && PlanRules.hasPassed(state, disarming.until(), nextProbes(state))) {
                 finish(turn);
             }
         } else if (passed.compareTo(state.settings().timing().lease()) > 0
@@ -116,6 +118,16 @@ final class DisarmRules {
             // While a node is silent, somebody may still be at the cables.
             set(turn, false, "holdfast", "the time is over");
         }
+    }
+
+    /** Within this time, each guest that did not answer during the work has been probed again. */
+    private static Duration nextProbes(ClusterState state) {
+        return state.guests().values().stream()
+                .filter(guest -> guest.plan().silent() && guest.phase() instanceof GuestPhase.Running)
+                .map(guest -> guest.spec().probe().timing())
+                .map(timing -> timing.interval().plus(timing.timeout().multipliedBy(2)))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     private static void finish(Turn turn) {

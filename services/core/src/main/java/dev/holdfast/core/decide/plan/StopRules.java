@@ -9,11 +9,14 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.ClusterStop.Stage;
+import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -34,7 +37,11 @@ final class StopRules {
 
     static Answer stop(Turn turn, String who, boolean powerOff) {
         ClusterState state = turn.state();
-        List<String> unwilling = PlanRules.nodes(state, node -> powerOff && node.isLive() && !mayPowerOff(state, node));
+        // A host whose command has failed may try again.
+        boolean isRepeated =
+                state.plans().stop() != null && state.plans().stop().powerOff();
+        List<String> unwilling =
+                PlanRules.nodes(state, node -> powerOff && !isRepeated && node.isLive() && !mayPowerOff(state, node));
         if (!unwilling.isEmpty()) {
             return Answer.no("host.yaml on " + String.join(", ", unwilling)
                     + " has no line 'poweroff'; add it, or leave out --poweroff");
@@ -116,7 +123,9 @@ final class StopRules {
         return guest.requested() != RequestedState.IGNORED
                 && !(guest.phase() instanceof GuestPhase.Errored)
                 && guest.runners().stream()
-                        .anyMatch(runner -> state.node(runner.node()).isLive());
+                        .map(runner -> state.node(runner.node()))
+                        // A suspect is soon back or fenced, unless it is disarmed.
+                        .anyMatch(node -> node.isLive() || node.liveness() == Liveness.SUSPECT && !node.isDisarmed());
     }
 
     private static void copy(Turn turn, GuestState guest) {
@@ -176,6 +185,13 @@ final class StopRules {
     }
 
     private static void advance(Turn turn, ClusterStop stop, Stage stage, String says) {
+        ClusterState state = turn.state();
+        Map<String, Long> boots = new HashMap<>(boots(state));
+        if (stage == Stage.STOPPED && stop.byUps()) {
+            // A host on mains stays on, and counts as back: no returning power would boot it.
+            PlanRules.nodes(state, node -> node.isLive() && state.plans().ups(node) == UpsStatus.ONLINE)
+                    .forEach(boots::remove);
+        }
         turn.decide(
                 Rule.OPERATOR,
                 new PlanEvent.StopChanged(
@@ -185,8 +201,8 @@ final class StopRules {
                                 stop.byUps(),
                                 stop.powerOff(),
                                 stage,
-                                turn.state().clock().now(),
-                                boots(turn.state())),
+                                state.clock().now(),
+                                boots),
                         says));
     }
 

@@ -1,0 +1,74 @@
+package dev.holdfast.core.decide.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.decide.Guests;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.probe.LifeSign;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What planned work waits for before it does something that cannot be undone. */
+class PlannedWaitsTest {
+
+    private final Cluster cluster = Cluster.withDbOnA();
+
+    @BeforeEach
+    void report() {
+        cluster.machines.forEach((name, machine) ->
+                cluster.report(new ReadinessReport(name, machine.incarnation, Duration.ZERO, 1L << 30, Map.of())));
+    }
+
+    @Test
+    void aStopWaitsForTheGuestOfASuspectUntilThatIsFenced() {
+        cluster.ask(new OperatorCommand.StopCluster(false));
+
+        cluster.crashUntilSuspect("a");
+        assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.STOPPING);
+        cluster.beatsFor(Duration.ofSeconds(20));
+        assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.STOPPED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"answers, 0", "reboots, 0", "is silent, 1"})
+    void armingWaitsForTheNextProbe(String then, int stops) {
+        cluster.declare(Guests.db()
+                .with(
+                        GuestSpec::probe,
+                        new ProbeSpec.Tcp(ProbeTiming.DEFAULT.with(ProbeTiming::interval, Duration.ofMinutes(1)))));
+        cluster.ask(new OperatorCommand.Disarm(Duration.ofHours(1)));
+        cluster.beatsFor(Duration.ofSeconds(2));
+        cluster.orders.answers("db", false);
+        cluster.ask(new OperatorCommand.Arm());
+        cluster.machines
+                .values()
+                .forEach(machine ->
+                        machine.settingsVersion = cluster.state().settings().version());
+        cluster.beatsFor(Duration.ofSeconds(55));
+
+        Runner runner = cluster.db().runners().getFirst();
+        if ("reboots".equals(then)) {
+            cluster.report(new GuestReport.GuestAlive(
+                    "db", runner.epoch(), "a", runner.incarnation(), Duration.ZERO, LifeSign.REBOOTS, ""));
+        } else {
+            cluster.orders.answers("db", "answers".equals(then));
+        }
+        cluster.beatsFor(Duration.ofSeconds(55));
+
+        assertThat(cluster.state().plans().disarming()).isNull();
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).hasSize(stops);
+    }
+}
