@@ -60,9 +60,9 @@ record LabDatabase(LabMachines lab) {
         lab.write("client", "commit", """
                 while sleep 1; do
                   echo 'INSERT INTO rows VALUES (gen_random_uuid()) RETURNING id \\watch 0.05' | %s
-                done | while read -r id; do [ -z "$id" ] || echo "$EPOCHREALTIME $id"; done >> /root/rows
+                done | while read -r id; do [ -z "$id" ] || echo "$EPOCHREALTIME $id"; done
                 """.formatted(PSQL));
-        lab.run("client", "touch rows; systemd-run bash /root/commit");
+        lab.run("client", "touch rows; systemd-run -p StandardOutput=append:$HOME/rows bash $HOME/commit");
     }
 
     /** The longest time between two commits meanwhile, in seconds. No acknowledged row may be lost. */
