@@ -73,7 +73,8 @@ final class PlanFindings {
         if (facts.ups().isOnBattery()) {
             return Optional.of(ofCluster(
                     true,
-                    "The UPS of " + node + " " + facts.ups().says(),
+                    "The UPS of " + node + " " + facts.ups().says()
+                            + (facts.problem() == null ? "" : "; " + facts.problem()),
                     "restore the power; guests move or stop before the battery is empty"));
         }
         return Optional.ofNullable(facts.problem())

@@ -120,7 +120,7 @@ public final class HostService implements AutoCloseable {
                 allowed.reboot() != null,
                 allowed.run(),
                 ups.status(),
-                outcome.isFailedPowerOff() ? "it did not go off: " + outcome.failure() : problem);
+                outcome.isFailedPowerOff() ? "the host did not go off: " + outcome.failure() : problem);
         HostReport report = new HostReport(
                 node.node(), node.incarnation(), facts, ups.runtime(), usage, outcome.order(), outcome.failure());
         if (!topic.carries(report)) {

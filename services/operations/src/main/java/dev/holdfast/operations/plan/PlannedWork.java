@@ -56,14 +56,10 @@ public record PlannedWork(OperationContext context) {
     public Operator.Answer arm() {
         Operator.Answer answer = ask(new OperatorCommand.Arm());
         follow(
-                state -> Optional.ofNullable(state.plans().disarming()).flatMap(_ -> awaited(state)),
-                context.patience(),
-                "Bring that node back; if it has no power, run 'fence confirm NODE'");
-        follow(
                 state -> Optional.ofNullable(state.plans().disarming())
                         .map(_ -> awaited(state).orElse("waiting for the probes")),
-                null,
-                "");
+                context.patience(),
+                "Arming goes on. Bring a missing node back; if it has no power, run 'fence confirm NODE'");
         return answer.withText("the cluster is armed");
     }
 

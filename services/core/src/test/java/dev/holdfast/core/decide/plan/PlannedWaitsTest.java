@@ -8,13 +8,19 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.probe.LifeSign;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +46,18 @@ class PlannedWaitsTest {
         assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.STOPPING);
         cluster.beatsFor(Duration.ofSeconds(20));
         assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.STOPPED);
+    }
+
+    @Test
+    void aLowBatteryDoesNotHideAFailedPowerOff() {
+        HostFacts facts = new HostFacts(
+                new Usage(1000, 1L << 30), false, false, List.of(), UpsStatus.LOW, "the host did not go off");
+
+        cluster.report(new HostReport("a", cluster.machine("a").incarnation, facts, null, Map.of(), 0, null));
+
+        assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
+                        .findings())
+                .anySatisfy(found -> assertThat(found.says()).contains("The UPS of a", "did not go off"));
     }
 
     @ParameterizedTest
