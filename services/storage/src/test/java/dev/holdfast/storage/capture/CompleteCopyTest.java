@@ -13,6 +13,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -146,6 +148,7 @@ class CompleteCopyTest {
     void aFileThatMayNotBeReadIsNamedAndTheOthersAreCopied() throws Exception {
         run("echo 1 > open; echo 2 > closed; chmod 0 closed; chown -R " + NOBODY + " ../../..; chmod 755 ../../../..");
         AtomicReference<SnapshotOutcome> outcome = new AtomicReference<>();
+        loadClasses();
 
         Thread.ofPlatform().start(() -> {
             actAs(NOBODY);
@@ -157,6 +160,19 @@ class CompleteCopyTest {
         target.promote(2);
         assertThat(taken.leftOut()).isEqualTo("not copied: 'closed' (Permission denied)");
         assertThat(target.live()).isDirectoryContaining("glob:**open").isDirectoryNotContaining("glob:**closed");
+    }
+
+    /** Another user may not read the checkout, and the JVM never tries a failed class again. The search also opens all jars. */
+    private static void loadClasses() throws Exception {
+        ClassLoader loader = CompleteCopyTest.class.getClassLoader();
+        for (URL found : loader.resources("dev").filter(url -> "file".equals(url.getProtocol())).toList()) {
+            Path root = Path.of(found.toURI()).getParent();
+            try (Stream<Path> files = Files.find(root, Integer.MAX_VALUE, (file, _) -> file.toString().endsWith(".class"))) {
+                for (Path file : files.toList()) {
+                    loader.loadClass(root.relativize(file).toString().replace(".class", "").replace('/', '.'));
+                }
+            }
+        }
     }
 
     /** This thread, and those that it starts, may do with files what that user may: setfsuid(2). */
