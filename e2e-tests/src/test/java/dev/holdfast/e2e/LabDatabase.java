@@ -40,7 +40,8 @@ record LabDatabase(LabMachines lab) {
     void add() throws Exception {
         String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image", "--postgres"))
                 .strip();
-        lab.run("a", "holdfast guest import '" + image + "' --name db --bridge br0 --address 10.0.2.15 --port 5432");
+        lab.copy(Path.of(image), "a", "db.raw");
+        lab.run("a", "holdfast guest import db.raw --name db --bridge br0 --address 10.0.2.15 --port 5432");
         lab.write("a", "db.yaml", """
                 name: db
                 machine:
