@@ -8706,7 +8706,7 @@ components:
                               - 'null'
                               - long
                             doc: 'Reading of that node''s clock at the last beat of the incarnation, in nanoseconds since
-                              its boot. Null: it is known already.'
+                              its boot. Null: it is known already, or the node was disarmed.'
                             default: null
                           - name: reportedAtNs
                             type:
@@ -16694,7 +16694,7 @@ components:
                                     - 'null'
                                     - long
                                   doc: 'Reading of that node''s clock at the last beat of the incarnation, in nanoseconds
-                                    since its boot. Null: it is known already.'
+                                    since its boot. Null: it is known already, or the node was disarmed.'
                                   default: null
                                 - name: reportedAtNs
                                   type:

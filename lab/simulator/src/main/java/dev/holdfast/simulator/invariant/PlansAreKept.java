@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.invariant;
 
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.guest.NodeRules;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Order, strict rules, holds and the limits of balancing, judged from the specifications without the code that places guests. */
 public final class PlansAreKept extends Invariant {
+    /** Epochs that ended without a report on a disarmed node. */
+    private final Set<Long> unheard = new HashSet<>();
 
     @Override
     public String sentence() {
@@ -29,6 +32,7 @@ public final class PlansAreKept extends Invariant {
 
     @Override
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
+        statesLoss(decision.event(), before, after);
         switch (decision.event()) {
             case GuestEvent.StartGuest start
             when start.incoming() == null && before.guests().containsKey(start.guest()) ->
@@ -47,6 +51,23 @@ public final class PlansAreKept extends Invariant {
                 balanced(changed.balancing(), before.plans().balancing());
             case PlanEvent.DisarmingChanged changed when changed.disarming() == null -> armed(after);
             default -> {}
+        }
+    }
+
+    /** Rule D5. A mirror or a last snapshot still loses nothing. */
+    private void statesLoss(Event event, ClusterState before, ClusterState after) {
+        if (event instanceof GuestEvent.RunnerDischarged ended
+                && ended.reportedAt() == null
+                && before.node(ended.runner().node()).isDisarmed()) {
+            unheard.add(ended.runner().epoch());
+        }
+        if (event instanceof GuestEvent.PromoteReplica promote
+                && promote.dataLoss() != null
+                && promote.dataLoss().isPositive()) {
+            require(
+                    !unheard.contains(
+                            after.guests().get(promote.guest()).lastWriter().epoch()),
+                    promote.summary() + ", though it may have run on while disarmed");
         }
     }
 

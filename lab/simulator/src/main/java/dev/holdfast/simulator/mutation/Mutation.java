@@ -163,7 +163,9 @@ public enum Mutation {
     ARMED_BY_ORDER("armed-by-order", "the order to arm is taken for the end of the long lease",
             () -> PlanMutations.leaseForgotten(true), DISARM, CUT_OFF),
     ARMED_UNHEARD("armed-unheard", "the cluster counts as armed while a silent node may still read the order to disarm",
-            PlanMutations::armedUnheard, DISARM, CUT_OFF);
+            PlanMutations::armedUnheard, DISARM, CUT_OFF),
+    DISARMED_LOSS_HIDDEN("disarmed-loss-hidden", "the guest of a disarmed node is taken to have ended with the last heartbeat",
+            PlanMutations::lossUntilLastHeartbeat, DISARM, POWER_LOSS);
 
     private final String id;
     private final String sentence;

@@ -127,6 +127,24 @@ final class PlanMutations {
                                 : versioned(node, before.node(node.name()).settingsVersion())));
     }
 
+    /** Rule D5. */
+    static Parts lossUntilLastHeartbeat() {
+        return overlooking(
+                state -> state.guests().values().stream()
+                        .filter(guest -> guest.lastWriter() != null
+                                && state.node(guest.lastWriter().node()).isDisarmed())
+                        .map(guest -> RecordBuilder.from(guest)
+                                .set(
+                                        GuestState::lastWriter,
+                                        guest.lastWriter()
+                                                .endedAt(state.node(guest.lastWriter()
+                                                                .node())
+                                                        .sentAt()))
+                                .build())
+                        .reduce(state, ClusterState::withGuest, (_, last) -> last),
+                (_, after) -> after);
+    }
+
     private static NodeState versioned(NodeState node, long version) {
         return RecordBuilder.from(node).set(NodeState::settingsVersion, version).build();
     }

@@ -369,7 +369,7 @@ public sealed interface GuestEvent extends Event
      * That runner cannot run the guest (rule R8).
      *
      * @param ending how it came to its end
-     * @param writerSentAt the node's clock at the last beat of that incarnation; null if it is known already
+     * @param writerSentAt the node's clock at the last beat of that incarnation; null if it is known already, or says nothing (rule D5)
      * @param reportedAt the node's clock at its own report of it; null if it was proven otherwise
      */
     record RunnerDischarged(

@@ -125,6 +125,10 @@ public final class Fold {
 
     /** Keeps the clock of the last beat of an incarnation that is succeeded, for the loss of its guests. */
     private static ClusterState writersEnded(ClusterState state, NodeState node) {
+        if (node.isDisarmed() || node.liveness() == Liveness.FENCED) {
+            // Rule D5: its guests may have run long after that beat. A fence has already kept what is known.
+            return state;
+        }
         Predicate<GuestState> ends = guest -> guest.lastWriter() instanceof LastWriter writer
                 && writer.node().equals(node.name())
                 && writer.incarnation().equals(node.incarnation())

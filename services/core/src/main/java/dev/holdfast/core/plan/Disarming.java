@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Protection is off (rules D1 to D4). Once the settings no longer say so, it is coming back.
+ * Protection is off (rules D1 to D5). Once the settings no longer say so, it is coming back.
  *
  * @param until when the cluster arms itself, by its clock
  */

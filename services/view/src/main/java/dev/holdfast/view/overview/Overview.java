@@ -85,10 +85,11 @@ public record Overview(
 
     /**
      * How much of its owner's time a snapshot lags behind the owner's last beat; empty if the owner has another
-     * incarnation by now, whose clock cannot be compared.
+     * incarnation by now, whose clock cannot be compared, or if it is disarmed and may write on unheard.
      */
     public Optional<Duration> age(Snapshot snapshot) {
-        return clocks().age(snapshot);
+        NodeState owner = state.node(snapshot.owner());
+        return owner.isDisarmed() && !owner.isLive() ? Optional.empty() : clocks().age(snapshot);
     }
 
     /** The newest reading of the clock by which that run lives; empty if its node has another life by now. */

@@ -185,7 +185,7 @@ public final class ReceiptWords {
                         ? "; no data loss limit is set."
                         : "; a loss of more than " + Span.of(loss.limit()) + " needs an operator's approval.");
         return loss.window() == null
-                ? "The loss is not known: the old node restarted after the snapshot, which reset its clock." + promise
+                ? "The loss is not known: the old node was disarmed, or a restart after the snapshot reset its clock." + promise
                 : "At most what was written in the last " + Span.of(loss.window()) + " before the outage is lost." + promise;
     }
 

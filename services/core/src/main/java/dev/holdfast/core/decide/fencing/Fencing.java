@@ -95,7 +95,9 @@ public final class Fencing implements Stage {
         GuestState guest = turn.state().guests().get(report.guest());
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
         if (guest != null && guest.runners().contains(runner)) {
-            Duration sentAt = turn.state().node(report.node()).sentAt();
+            NodeState node = turn.state().node(report.node());
+            // Rule D5: after a long cut, the report may be read before the next heartbeat.
+            Duration sentAt = node.isDisarmed() && report.at().compareTo(node.sentAt()) > 0 ? report.at() : node.sentAt();
             turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.RunnerDischarged(
                     guest.name(), runner, ending, sentAt, report.at(), proof));
             return true;
@@ -150,7 +152,7 @@ public final class Fencing implements Stage {
         turn.decide(rule, evidence, new NodeEvent.NodeFenced(node.name(), node.incarnation(), proof));
         Incarnation fenced = node.incarnation();
         discharge(turn, node.name(), rule, runner -> !runner.incarnation().isNewerThan(fenced),
-                node.sentAt(), node.name() + "/" + fenced + " is fenced");
+                node.isDisarmed() ? null : node.sentAt(), node.name() + "/" + fenced + " is fenced");
     }
 
     /** R8: a newer incarnation of the node begins only when nothing of the older one runs (rule R1). */

@@ -29,7 +29,7 @@ public final class WhyNot {
         }
         boolean isNew = guest.lastWriter() == null;
         for (String node : state.settings().nodes()) {
-            String reason = isNew
+            String reason = isNew || node.equals(guest.lastWriter().node()) && guest.liveCopies().contains(node)
                     ? Candidates.refusalOfNode(state, guest, node)
                     : Candidates.refusalOf(state, guest, node);
             if (reason != null && !guest.mayRunOn(node)) {
