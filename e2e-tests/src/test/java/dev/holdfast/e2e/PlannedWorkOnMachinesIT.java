@@ -39,6 +39,7 @@ class PlannedWorkOnMachinesIT {
         database = new LabDatabase(lab);
         database.makeBridges();
         startUps();
+        startBus("a");
         lab.initCluster("client", "--secure");
         NODES.forEach(node -> lab.write(node, "/var/lib/holdfast/" + node + "/host.yaml", """
                 poweroff: systemd-run sh -c 'systemctl stop holdfast@%s; touch /run/down'
@@ -155,6 +156,16 @@ class PlannedWorkOnMachinesIT {
                 printf '[test]\\npassword = test\\nactions = SET\\n' > upsd.users
                 /lib/nut/dummy-ups -u root -a rack; /lib/nut/upsd -u root
                 """.formatted(LabMachines.address("client")));
+    }
+
+    /** An update is started in one way with D-Bus, and in another without. */
+    private void startBus(String node) {
+        lab.write(node, "/etc/systemd/system/dbus.socket", "[Socket]\nListenStream=/run/dbus/system_bus_socket\n");
+        lab.write(
+                node,
+                "/etc/systemd/system/dbus.service",
+                "[Service]\nExecStart=/usr/bin/dbus-daemon --system --address=systemd: --nofork --nopidfile\n");
+        lab.run(node, "systemctl start dbus.socket && systemctl start dbus.service");
     }
 
     private void setUps(String status) {

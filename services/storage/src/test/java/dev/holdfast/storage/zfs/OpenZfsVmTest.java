@@ -36,12 +36,15 @@ class OpenZfsVmTest {
         }
         ProcessBuilder suite = new ProcessBuilder(root.resolve("infra/ci/openzfs-vm").toString(), "suite")
                 .directory(root.toFile())
-                .inheritIO();
+                .redirectErrorStream(true);
         suite.environment().put("HOLDFAST_DEBIAN", debian);
         String repository = System.getProperty("maven.repo.local");
         if (repository != null) {
             suite.environment().put("MAVEN_ARGS", "-Dmaven.repo.local=" + repository);
         }
-        assertThat(suite.start().waitFor()).as("exit code of infra/ci/openzfs-vm suite").isZero();
+        Process running = suite.start();
+        // Maven talks to this process over its standard streams, so a child must not inherit them.
+        running.getInputStream().transferTo(System.out);
+        assertThat(running.waitFor()).as("exit code of infra/ci/openzfs-vm suite").isZero();
     }
 }
