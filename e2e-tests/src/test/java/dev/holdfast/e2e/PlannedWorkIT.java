@@ -127,6 +127,12 @@ class PlannedWorkIT {
                 NODES.stream().map(cluster::guestProcesses).toList();
         cluster.holdfast(0, "disarm", "--for", "2h", "--why", "new switch");
         assertThat(cluster.holdfast("status").text()).contains("DISARMED", "new switch");
+        assertThat(cluster.holdfast("doctor").text()).contains("DISARMED");
+        String owner = cluster.owner();
+        cluster.cutOff(owner);
+        cluster.awaitLiveness(owner, Liveness.SUSPECT);
+        assertThat(cluster.holdfast(0, "why", DB)).contains("ran on " + owner + ", which is not live");
+        assertThat(cluster.holdfast("status", "-o", "json").text()).containsPattern("\"rpoMs\" *: *null");
         cluster.cutAll();
         Waiting.pause(Duration.ofSeconds(20));
         assertThat(NODES.stream().map(cluster::guestProcesses)).isEqualTo(before);

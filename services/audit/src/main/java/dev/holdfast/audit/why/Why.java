@@ -238,6 +238,8 @@ public final class Why {
             case GuestPhase.Promoting promoting -> "is being promoted on " + promoting.node();
             case GuestPhase.Promoted promoted -> "is promoted on " + promoted.node();
             case GuestPhase.Starting starting -> "is being started on " + starting.runner().node();
+            case GuestPhase.Running running when !state.node(running.runner().node()).isLive() ->
+                "ran on " + running.runner().node() + ", which is not live";
             case GuestPhase.Running running ->
                 "runs on " + running.runner().node() + (running.answering() ? " and answers" : " and does not answer");
             case GuestPhase.Stopping stopping -> "is being stopped on " + stopping.runner().node();

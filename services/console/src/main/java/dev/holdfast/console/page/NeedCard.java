@@ -32,8 +32,8 @@ public record NeedCard(
         List<Button> buttons) {
 
     private static final Pattern QUOTED = Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)");
-    private static final Pattern OWN_COMMAND =
-            Pattern.compile("^(?=(?:alerts|backup|doctor|events|fence|guest|node|replicas|replicate|status|why)\\b)");
+    private static final Pattern OWN_COMMAND = Pattern.compile(
+            "^(?=(?:alerts|arm|backup|cluster|doctor|events|fence|guest|node|replicas|replicate|status|why)\\b)");
 
     static NeedCard of(String id, OpenProblem need, Situation situation, Buttons buttons) {
         Finding first = need.first();

@@ -45,7 +45,9 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                         finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));
         String sentence = situation.masked(worst.title())
                 + (hasNoSpare ? ", and no other " + voter(situation.state()) + " may fail." : ".");
-        return new Verdict(worst.first().fails() ? "bad" : "warn", null, sentence, counts(situation), null, null);
+        // Planned work comes first, even before a failure.
+        boolean fails = health.findings().stream().anyMatch(Finding::fails);
+        return new Verdict(fails ? "bad" : "warn", null, sentence, counts(situation), null, null);
     }
 
     /** For tests and scripts: well, trouble or old. */

@@ -65,6 +65,13 @@ final class LogChecks {
         if (!health.isCurrent()) {
             return checks;
         }
+        if (!health.findings(Area.PLAN, Check.CLUSTER).isEmpty()) {
+            checks.add(judged(Area.PLAN, "plan", Check.CLUSTER, "", "armed and started, with power"));
+        }
+        if (state.plans().stop() != null) {
+            // Nodes and guests are meant to be away, and are not judged.
+            return checks;
+        }
         checks.add(cluster());
         checks.add(gap());
         for (String node : state.settings().nodes()) {

@@ -35,9 +35,7 @@ public final class ClusterLines {
                 ? ": no settings yet"
                 : ": " + state.liveVoters() + " of " + settings.voters().size() + " voters "
                         + (health.isCurrent() ? "" : "were ") + "live, profile "
-                        + settings.timing().profile() + " (fenced after "
-                        + Span.of(settings.timing().silenceUntilFenced())
-                        + (settings.fencing() == null ? "" : ", sooner by a power cut") + "), settings v" + settings.version()
+                        + settings.timing().profile() + " (" + fencing(state) + "), settings v" + settings.version()
                         + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions"));
         return lines;
     }
@@ -80,5 +78,12 @@ public final class ClusterLines {
                 .and("fails", finding.fails())
                 .and("says", finding.says())
                 .and("advice", finding.advice());
+    }
+
+    private static String fencing(ClusterState state) {
+        ClusterSettings settings = state.settings();
+        return state.plans().disarming() != null ? "disarmed"
+                : "fenced after " + Span.of(settings.timing().silenceUntilFenced())
+                        + (settings.fencing() == null ? "" : ", sooner by a power cut");
     }
 }
