@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ public final class BeatFiling implements AutoCloseable {
     private final String node;
     private final BeatsFile file;
     private final Supplier<Optional<KnownBeat>> own;
+    private final LongSupplier unacknowledged;
     private final SeenBeats others;
     private final Ticks ticks = new Ticks("beats-filed", () -> LOOK, this::look);
     private KnownBeats filed;
@@ -32,10 +34,11 @@ public final class BeatFiling implements AutoCloseable {
     private volatile long doneAt = System.nanoTime();
 
     /** @param own the newest beat of this incarnation that the log took; empty before the first */
-    public BeatFiling(String node, BeatsFile file, Supplier<Optional<KnownBeat>> own, SeenBeats others) {
+    public BeatFiling(String node, BeatsFile file, Supplier<Optional<KnownBeat>> own, LongSupplier unacknowledged, SeenBeats others) {
         this.node = node;
         this.file = file;
         this.own = own;
+        this.unacknowledged = unacknowledged;
         this.others = others;
     }
 
@@ -43,7 +46,7 @@ public final class BeatFiling implements AutoCloseable {
         ticks.begin();
     }
 
-    private synchronized void look() {
+    synchronized void look() {
         file(false);
     }
 
@@ -55,10 +58,17 @@ public final class BeatFiling implements AutoCloseable {
                 known = known.with(seen.getKey(), new KnownBeat(
                         seen.getValue().incarnation(), seen.getValue().seq(), seen.getValue().offset()));
             }
-            if (known.isNewsAfter(before) || isLast && !known.equals(before)) {
+            boolean isDropped = false;
+            if (unacknowledged.getAsLong() > DiskRule.OVERDUE) {
+                // A disarmed node in a long cut: its next beat on the log would prove that this disk went back.
+                known = known.without(node);
+                isDropped = before.of(node).isPresent();
+            }
+            boolean isDue = isDropped || known.isNewsAfter(before);
+            if (isDue || isLast && !known.equals(before)) {
                 file.write(known);
             }
-            filed = known.isNewsAfter(before) ? known : before;
+            filed = isDue ? known : before;
             doneAt = System.nanoTime();
             filedSeq = own.get().isPresent() ? filed.of(node).map(KnownBeat::seq).orElse(0L) : 0;
         } catch (IOException failed) {

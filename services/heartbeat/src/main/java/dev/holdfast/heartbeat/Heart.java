@@ -176,6 +176,10 @@ public final class Heart implements AutoCloseable {
         return beating.newestAcknowledged();
     }
 
+    public long unacknowledged() {
+        return beating.unacknowledged();
+    }
+
     /**
      * What is left of the lease, as of the last beat or acknowledgement: zero if it is not held. Takes no lock, so
      * that whoever asks cannot keep a beat waiting.

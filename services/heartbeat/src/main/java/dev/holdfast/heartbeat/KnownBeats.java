@@ -32,6 +32,12 @@ public record KnownBeats(Map<String, KnownBeat> byNode) {
         return new KnownBeats(next);
     }
 
+    KnownBeats without(String node) {
+        Map<String, KnownBeat> next = new TreeMap<>(byNode);
+        next.remove(node);
+        return new KnownBeats(next);
+    }
+
     /** Whether a node has another incarnation than in those, or has gone on for as long as may pass between two filings. */
     public boolean isNewsAfter(KnownBeats filed) {
         return byNode.entrySet().stream()

@@ -75,7 +75,7 @@ public final class Beating {
     private final AtomicReference<Acked> acked = new AtomicReference<>(new Acked(0, -1));
     private volatile String guardKind;
     private volatile Supplier<NodeRoles> roles = () -> null;
-    private long seq;
+    private volatile long seq;
     private Duration clocksApart;
 
     /**
@@ -188,6 +188,11 @@ public final class Beating {
         return newest.seq() == 0
                 ? Optional.empty()
                 : Optional.of(new KnownBeat(pulse.incarnation(), newest.seq(), newest.offset()));
+    }
+
+    /** How many beats were sent after the newest that the log took. */
+    public long unacknowledged() {
+        return seq - acked.get().seq();
     }
 
     /** Whether the guard may be fed now, or armed: opening is a pet. */

@@ -118,7 +118,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         }
         beatLog.follow();
         filing = new BeatFiling(
-                around.facts().node(), new BeatsFile(around.facts().machine()), heart::newestAcknowledged, seen);
+                around.facts().node(), new BeatsFile(around.facts().machine()), heart::newestAcknowledged, heart::unacknowledged, seen);
         filing.begin();
         LOG.info("lease=none node={} incarnation={} begins", around.facts().node(), incarnation);
         heart.begin();
