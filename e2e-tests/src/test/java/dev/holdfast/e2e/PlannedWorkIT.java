@@ -128,18 +128,25 @@ class PlannedWorkIT {
         cluster.holdfast(0, "disarm", "--for", "2h", "--why", "new switch");
         assertThat(cluster.holdfast("status").text()).contains("DISARMED", "new switch");
         assertThat(cluster.holdfast("doctor").text()).contains("DISARMED");
+        assertThat(cluster.holdfast(1, "security", "enable", "--yes")).contains("run 'arm' first. Nothing was changed");
         String owner = cluster.owner();
         cluster.cutOff(owner);
         cluster.awaitLiveness(owner, Liveness.SUSPECT);
         assertThat(cluster.holdfast(0, "why", DB)).contains("ran on " + owner + ", which is not live");
         assertThat(cluster.holdfast("status", "-o", "json").text()).containsPattern("\"rpoMs\" *: *null");
+        assertThat(metrics("a".equals(owner) ? "b" : "a")).contains("holdfast_guest_answering{guest=\"records\"} 0");
         cluster.cutAll();
         Waiting.pause(Duration.ofSeconds(20));
         assertThat(NODES.stream().map(cluster::guestProcesses)).isEqualTo(before);
+        assertThat(metrics(owner)).contains("holdfast_quorate{node=\"" + owner + "\"} 0");
         cluster.healLinks();
         cluster.awaitCalm();
         cluster.holdfast(0, "arm");
         assertThat(cluster.events(GuestEvent.RunnerDischarged.class)).isEmpty();
+    }
+
+    private String metrics(String node) {
+        return Compose.answer(cluster.httpOf(node), "/metrics");
     }
 
     private void expectNoHarm() throws Exception {

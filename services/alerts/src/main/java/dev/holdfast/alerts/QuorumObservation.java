@@ -1,6 +1,8 @@
 package dev.holdfast.alerts;
 
 import dev.holdfast.cluster.node.DecisionWatch;
+import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.state.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,12 +34,13 @@ public final class QuorumObservation {
      */
     public static QuorumObservation at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
+        boolean isHeard = Disarming.usualMargin(log.cluster().map(ClusterView::settings).orElse(null), leaseMargin).isPositive();
         Optional<AlertSwitch> alerts = log.cluster()
-                .filter(view -> isCaughtUp && (view.plans().stop() == null || leaseMargin.isPositive()))
+                .filter(view -> isCaughtUp && (view.plans().stop() == null || isHeard))
                 .map(view -> view.plans().stop() == null
                         ? AlertSwitch.of(view.attention())
                         : AlertSwitch.of(view.attention()).whileStopped(Instant.now()));
-        return of(leaseMargin.isPositive(), alerts, undecided);
+        return isHeard ? of(true, alerts, undecided) : new QuorumObservation(leaseMargin.isPositive(), false, alerts);
     }
 
     static QuorumObservation of(boolean lease, Optional<AlertSwitch> alerts, Supplier<Duration> undecided) {

@@ -80,7 +80,7 @@ public final class PlanFold {
             case GuestEvent.GuestAnswering _, SupervisionEvent.ProbeExcused _
             when plan.silent() -> plan.with(GuestPlan::silent, false);
             case GuestEvent.StopGuest e
-            when state.plans().disarming() != null && isForPower(state, edit, e) ->
+            when state.plans().disarming() != null && isPlanned(edit, e) ->
                 plan.with(GuestPlan::released, true);
             case GuestEvent.MoveBegun e -> moving(state, edit, e.move());
             case GuestEvent.MoveEnded e
@@ -91,12 +91,8 @@ public final class PlanFold {
     }
 
     /** Such a guest has not died, so it starts again in a disarmed cluster too. */
-    private static boolean isForPower(ClusterState state, GuestEdit edit, GuestEvent.StopGuest stop) {
-        NodeState node = state.node(stop.node());
-        return !stop.failing()
-                && (state.plans().stop() != null
-                        || state.plans().isLosingPower(node)
-                        || edit.spec.stopOnBattery() && state.plans().ups(node).isOnBattery());
+    private static boolean isPlanned(GuestEdit edit, GuestEvent.StopGuest stop) {
+        return !stop.failing() && edit.runners.size() == 1;
     }
 
     private static GuestPlan waiting(GuestPlan plan, String reason, Duration now) {

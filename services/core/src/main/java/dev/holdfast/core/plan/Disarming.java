@@ -1,5 +1,6 @@
 package dev.holdfast.core.plan;
 
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -18,6 +19,19 @@ public record Disarming(String who, String why, Duration until) {
     /** Whether a lease, with or without the watchdog time, is that of a disarmed node. */
     public static boolean isEndless(Duration lease) {
         return lease.compareTo(LEASE) >= 0;
+    }
+
+    /**
+     * What would be left of a node's lease if it were the usual one. Only that says whether the log still answers the node.
+     *
+     * @param settings null if none are known
+     */
+    public static Duration usualMargin(ClusterSettings settings, Duration margin) {
+        if (settings == null || margin.toDays() == 0) {
+            return margin;
+        }
+        Duration left = margin.minus(LEASE).plus(settings.timing().lease());
+        return left.isNegative() ? Duration.ZERO : left;
     }
 
     /** Rule D4: the nodes that may run guests, and have not shown that they keep to the settings in force. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param restsUntil the cluster does not move it by itself before then; null for any time
  * @param waitsSince when its start began to wait for other guests; null if it does not
  * @param parked it has not run since the whole cluster was stopped
- * @param released a person allowed its next start while the cluster is disarmed
+ * @param released it may start once while the cluster is disarmed
  * @param silent it has failed its probe while the cluster was disarmed
  */
 public record GuestPlan(

@@ -154,6 +154,11 @@ public record NodeState(
         return Disarming.isEndless(silence);
     }
 
+    /** Whether nothing is known of its guests, and no fence will end that. */
+    public boolean mayRunUnheard() {
+        return isDisarmed() && !isLive();
+    }
+
     public boolean isLive() {
         return liveness == Liveness.LIVE;
     }

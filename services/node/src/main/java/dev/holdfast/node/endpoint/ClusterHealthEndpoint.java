@@ -8,6 +8,7 @@ import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
@@ -95,7 +96,7 @@ final class ClusterHealthEndpoint {
 
     /** @param lease what is left of this node's: it tells how long ago the newest heartbeat was that the log took */
     static ClusterHealth health(ClusterState state, Duration lease, Seen seen, List<CopyStatus> copies, List<SlowDisk> slow) {
-        Duration age = state.settings().timing().lease().minus(lease);
+        Duration age = state.settings().timing().lease().minus(Disarming.usualMargin(state.settings(), lease));
         Map<String, Map<String, Duration>> behind = new HashMap<>();
         copies.forEach(copy -> copy.age().or(() -> Optional.ofNullable(seen.running().get(copy.guest()))).ifPresent(
                 since -> behind.computeIfAbsent(copy.guest(), any -> new HashMap<>()).put(copy.target(), since)));

@@ -6,6 +6,7 @@ import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
@@ -120,7 +121,7 @@ public final class Metrics implements AutoCloseable {
         boolean majority = sample.cluster().map(view -> !view.suspended()).orElse(false);
         // What was read last says nothing of a log that does not answer any more: the lease does.
         one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
-                flag(majority && lease.isPositive()));
+                flag(majority && Disarming.usualMargin(sample.cluster().get().settings(), lease).isPositive()));
         one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
                 flag(sample.cluster().map(view -> view.frozen() != null).orElse(false)));
     }
@@ -156,6 +157,7 @@ public final class Metrics implements AutoCloseable {
         gauge("holdfast_node_state", "1 for the state that the log says the node is in.", states);
         Map<Tags, Integer> phases = new HashMap<>();
         boolean stopped = sample.cluster().filter(view -> view.plans().stop() != null).isPresent();
+        List<String> unheard = nodes.stream().filter(NodeState::mayRunUnheard).map(NodeState::name).toList();
         Map<Tags, Double> wanted = new HashMap<>();
         Map<Tags, Double> answering = new HashMap<>();
         guests.forEach(each -> {
@@ -163,7 +165,8 @@ public final class Metrics implements AutoCloseable {
             PHASES.forEach(name -> phases.put(Tags.of("guest", each.name(), "phase", name), name.equals(phase) ? 1 : 0));
             wanted.put(Tags.of("guest", each.name()), flag(each.isWanted() && !stopped));
             answering.put(Tags.of("guest", each.name()),
-                    flag(each.phase() instanceof GuestPhase.Running running && running.answering()));
+                    flag(each.phase() instanceof GuestPhase.Running running && running.answering()
+                            && !unheard.contains(running.runner().node())));
         });
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
         gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner, not in error, and the cluster is not stopped.", wanted);

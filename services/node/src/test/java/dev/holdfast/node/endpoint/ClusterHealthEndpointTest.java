@@ -18,6 +18,7 @@ import dev.holdfast.core.message.Message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
@@ -62,6 +63,12 @@ class ClusterHealthEndpointTest {
     void withoutALeaseItCallsNothingLive() {
         assertThat(health(Duration.ZERO).isCurrent()).isFalse();
         assertThat(health(Duration.ZERO).headline()).startsWith("NOT WELL: No heartbeat for 10 s, longer than a lease (10 s)");
+    }
+
+    @Test
+    void theLeaseOfADisarmedNodeDoesNotMakeOldDataCurrent() {
+        assertThat(health(Disarming.LEASE.minusSeconds(1)).isCurrent()).isTrue();
+        assertThat(health(Disarming.LEASE.minusSeconds(11)).isCurrent()).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -48,6 +49,7 @@ public record AddressChange(OperationContext context, String node, String addres
             throw Failure.failed("the cluster still uses the schemas of the previous release, which cannot change an address. "
                     + "Upgrade all nodes, run 'holdfast schemas register', then repeat the command");
         }
+        PlannedWork.requireArmed(state);
         requireUnused(state);
         if (state.node(node).isLive()) {
             requireOnItsMachine();

@@ -40,6 +40,13 @@ public record PlannedWork(OperationContext context) {
         return answer;
     }
 
+    /** For work that changes the settings after other steps: a disarmed cluster would leave it half done. */
+    public static void requireArmed(ClusterState state) {
+        if (state.plans().disarming() != null) {
+            throw Failure.failed(state.plans().underWay() + ". Nothing was changed");
+        }
+    }
+
     /** Returns only when cables may be pulled. */
     public Operator.Answer disarm(Duration duration) {
         Operator.Answer answer = ask(new OperatorCommand.Disarm(duration));

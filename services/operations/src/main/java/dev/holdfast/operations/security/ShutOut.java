@@ -49,6 +49,9 @@ public final class ShutOut {
                     + " voters are live, and every guest would stop" + (ending.isEmpty() ? "" : ": " + Cost.some(ending))
                     + ". Start the other voters first");
         }
+        if (state.node(node).isDisarmed() && state.node(node).mayRunWhatItNames()) {
+            log.say(node + " is disarmed, so its guests run on. Cut its power, and only then run 'fence confirm " + node + "'");
+        }
     }
 
     /** If the machine held the authority's key, that authority is replaced too. */

@@ -16,6 +16,7 @@ import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.setup.bringup.SigningKeys;
 import dev.holdfast.setup.join.FileBundle;
@@ -86,19 +87,28 @@ public final class Closing {
     private void restartWithKeys(ClosingStage stage) throws IOException {
         ClusterConfig secured = config(true);
         nodes.gather();
+        if (runsOpen(secured)) {
+            try (ClusterAccess access = ClusterAccess.to(config(false), folder)) {
+                PlannedWork.requireArmed(state(access));
+            }
+        }
         if (stage != ClosingStage.AUTHORITY_MADE) {
             makeAuthority(secured);
         }
         nodes.equip(secured);
         FileBundle.sync(folder.secrets().folder());
         progress.accept("Every node has its keys. Stopping guests and nodes.");
-        if (nodes.runningOpen().stream().filter(secured::isVoter).count() > secured.voters().size() / 2) {
+        if (runsOpen(secured)) {
             stopGuestsInPlace();
         }
         nodes.restart(secured);
         ConfigFile.write(folder.clusterYaml(), secured);
         ClosingStage.RESTARTED.record(folder);
         progress.accept("The nodes are starting with access control.");
+    }
+
+    private boolean runsOpen(ClusterConfig secured) {
+        return nodes.runningOpen().stream().filter(secured::isVoter).count() > secured.voters().size() / 2;
     }
 
     private void makeAuthority(ClusterConfig secured) throws IOException {

@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
 import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.operations.security.AccessLog;
@@ -15,6 +16,7 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.SettingsReader;
+import dev.holdfast.view.read.StateReader;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -42,6 +44,7 @@ public record NodeReplacement(Path data, ClusterConfig config, String node) {
         MachineIdentity machine = MachineIdentity.fresh();
         ShutOut shutOut = new ShutOut(new AccessLog(context));
         if (config.secure()) {
+            PlannedWork.requireArmed(new StateReader(context.access()).state());
             shutOut.requireReplaceable(node);
         }
         ReplaceNode request = new ReplaceNode(node, machine.machineId().toString());

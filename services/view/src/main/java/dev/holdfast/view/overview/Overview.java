@@ -88,8 +88,7 @@ public record Overview(
      * incarnation by now, whose clock cannot be compared, or if it is disarmed and may write on unheard.
      */
     public Optional<Duration> age(Snapshot snapshot) {
-        NodeState owner = state.node(snapshot.owner());
-        return owner.isDisarmed() && !owner.isLive() ? Optional.empty() : clocks().age(snapshot);
+        return state.node(snapshot.owner()).mayRunUnheard() ? Optional.empty() : clocks().age(snapshot);
     }
 
     /** The newest reading of the clock by which that run lives; empty if its node has another life by now. */

@@ -145,6 +145,7 @@ public final class ReceiptWords {
         String from = receipt.from() == null ? "its node" : "node " + receipt.from().node();
         return switch (receipt.kind()) {
             case FAILOVER -> "from the last heartbeat of " + from + " to the first answer"
+                    + (receipt.settings().disarmed() ? "; it was disarmed, and may have served clients meanwhile" : "")
                     + (receipt.livedOn() == null ? ""
                             : "; " + from + " was cut off and may have served clients for " + Span.of(receipt.livedOn())
                                     + " of it");

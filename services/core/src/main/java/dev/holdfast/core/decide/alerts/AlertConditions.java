@@ -87,7 +87,12 @@ final class AlertConditions {
     }
 
     boolean isWell(Subject subject) {
-        return subject.equals(Subject.CLUSTER) ? unwell.isEmpty() : !unwell.contains(subject);
+        return subject.equals(Subject.CLUSTER) ? unwell.isEmpty() : judges(subject) && !unwell.contains(subject);
+    }
+
+    /** Nodes and guests have no symptoms while the cluster is stopped, which does not make them well. */
+    boolean judges(Subject subject) {
+        return state.plans().stop() == null || subject.equals(Subject.CLUSTER);
     }
 
     private HealthFacts facts() {

@@ -92,7 +92,8 @@ final class Troubles {
         symptoms.causes().forEach(id -> troubles.putIfAbsent(id, Trouble.watched(id, now)));
         List<Trouble> kept = new ArrayList<>();
         for (Trouble trouble : troubles.values()) {
-            if (!symptoms.of(trouble.id()).isEmpty()) {
+            boolean isNotJudged = trouble.isOpen() && trouble.wellSince() == null && !symptoms.judges(trouble.id().subject());
+            if (isNotJudged || !symptoms.of(trouble.id()).isEmpty()) {
                 kept.add(wrong(trouble, now));
             } else if (trouble.stage() != Trouble.Stage.WATCHED
                     || !hasPassed(state.attention().settle(), trouble.wellSince(), now)) {

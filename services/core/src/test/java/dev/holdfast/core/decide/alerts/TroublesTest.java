@@ -15,17 +15,20 @@ import dev.holdfast.core.event.AttentionEvent.TroubleClosed;
 import dev.holdfast.core.event.AttentionEvent.TroubleOpened;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.Lapsed;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.DisableAlerts;
 import dev.holdfast.core.message.OperatorCommand.EnableAlerts;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
 import dev.holdfast.core.message.OperatorCommand.PauseReplication;
 import dev.holdfast.core.message.OperatorCommand.SilenceAlerts;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.state.AlertClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +52,19 @@ class TroublesTest {
         assertThat(cluster.events(AttentionEvent.class)).isEmpty();
         assertThat(cluster.state().attention()).isEqualTo(Attention.NONE);
         assertThat(cluster.state().clock()).isEqualTo(AlertClock.ZERO);
+    }
+
+    @Test
+    void theStopOfTheClusterEndsNoTrouble() {
+        cluster.machines.forEach((name, machine) ->
+                cluster.report(new ReadinessReport(name, machine.incarnation, Duration.ZERO, 1L << 30, Map.of())));
+        cluster.crash("b");
+        world.passes(60);
+        cluster.ask(new OperatorCommand.StopCluster(false));
+        world.passes(200);
+
+        assertThat(cluster.state().plans().stop()).isNotNull();
+        assertThat(world.subjects()).containsExactly("Node b is fenced");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.UpsStatus;
@@ -58,6 +59,18 @@ class PlannedWaitsTest {
         assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
                         .findings())
                 .anySatisfy(found -> assertThat(found.says()).contains("The UPS of a", "did not go off"));
+    }
+
+    @Test
+    void aFrozenGuestStartsWithItsNodeWhileDisarmed() {
+        cluster.ask(new OperatorCommand.Disarm(Duration.ofHours(1)));
+        cluster.ask(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.FREEZE, true));
+        cluster.orders.carryOutAll();
+        cluster.mark();
+        cluster.restart("a");
+        cluster.beatsFor(Duration.ofSeconds(5));
+
+        assertThat(cluster.startedOn()).isEqualTo("a");
     }
 
     @ParameterizedTest
