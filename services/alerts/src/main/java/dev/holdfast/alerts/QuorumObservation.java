@@ -34,7 +34,9 @@ public final class QuorumObservation {
      */
     public static QuorumObservation at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
-        boolean isHeard = Disarming.usualMargin(log.cluster().map(ClusterView::settings).orElse(null), leaseMargin).isPositive();
+        boolean isHeard = Disarming.usualMargin(
+                        log.cluster().map(ClusterView::settings).orElse(null), leaseMargin)
+                .isPositive();
         Optional<AlertSwitch> alerts = log.cluster()
                 .filter(view -> isCaughtUp && (view.plans().stop() == null || isHeard))
                 .map(view -> view.plans().stop() == null

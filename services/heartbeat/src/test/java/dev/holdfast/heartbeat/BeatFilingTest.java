@@ -21,14 +21,16 @@ class BeatFilingTest {
     @Test
     void aLongCutDoesNotMakeTheDiskLookOlder(@TempDir Path folder) throws IOException {
         BeatsFile file = new BeatsFile(folder);
-        try (BeatFiling filing = new BeatFiling("a", file, () -> Optional.of(acknowledged), () -> sent - acknowledged.seq(), new SeenBeats())) {
+        try (BeatFiling filing = new BeatFiling(
+                "a", file, () -> Optional.of(acknowledged), () -> sent - acknowledged.seq(), new SeenBeats())) {
             filing.look();
             assertThat(file.read().of("a")).contains(acknowledged);
 
             sent = 5000;
             filing.look();
             KnownBeat firstAfterCut = new KnownBeat(LIFE, sent, 31);
-            assertThat(DiskRule.diskWentBack(LIFE, file.read().of("a").orElse(null), firstAfterCut)).isFalse();
+            assertThat(DiskRule.diskWentBack(LIFE, file.read().of("a").orElse(null), firstAfterCut))
+                    .isFalse();
 
             acknowledged = firstAfterCut;
             filing.look();

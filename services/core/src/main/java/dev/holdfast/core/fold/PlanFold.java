@@ -80,8 +80,7 @@ public final class PlanFold {
             case GuestEvent.GuestAnswering _, SupervisionEvent.ProbeExcused _
             when plan.silent() -> plan.with(GuestPlan::silent, false);
             case GuestEvent.StopGuest e
-            when state.plans().disarming() != null && isPlanned(edit, e) ->
-                plan.with(GuestPlan::released, true);
+            when state.plans().disarming() != null && isPlanned(edit, e) -> plan.with(GuestPlan::released, true);
             case GuestEvent.MoveBegun e -> moving(state, edit, e.move());
             case GuestEvent.MoveEnded e
             when !e.arrived() && edit.move != null && edit.move.cause() != null ->

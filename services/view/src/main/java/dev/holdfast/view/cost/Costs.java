@@ -59,7 +59,9 @@ public final class Costs {
         if (losesQuorum) {
             before.guests().values().stream()
                     .filter(this::isInService)
-                    .filter(guest -> guest.runners().stream().noneMatch(runner -> before.node(runner.node()).isDisarmed() && !plan.nodes().contains(runner.node())))
+                    .filter(guest -> guest.runners().stream()
+                            .noneMatch(runner -> before.node(runner.node()).isDisarmed()
+                                    && !plan.nodes().contains(runner.node())))
                     .forEach(guest -> end(guest, Ending.QUORUM, "no guest runs without the quorum"));
         }
         stays.keySet().removeAll(ends.keySet());

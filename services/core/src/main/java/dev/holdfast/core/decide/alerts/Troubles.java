@@ -92,7 +92,9 @@ final class Troubles {
         symptoms.causes().forEach(id -> troubles.putIfAbsent(id, Trouble.watched(id, now)));
         List<Trouble> kept = new ArrayList<>();
         for (Trouble trouble : troubles.values()) {
-            boolean isNotJudged = trouble.isOpen() && trouble.wellSince() == null && !symptoms.judges(trouble.id().subject());
+            boolean isNotJudged = trouble.isOpen()
+                    && trouble.wellSince() == null
+                    && !symptoms.judges(trouble.id().subject());
             if (isNotJudged || !symptoms.of(trouble.id()).isEmpty()) {
                 kept.add(wrong(trouble, now));
             } else if (trouble.stage() != Trouble.Stage.WATCHED
