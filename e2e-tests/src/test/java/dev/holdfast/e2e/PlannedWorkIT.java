@@ -128,7 +128,7 @@ class PlannedWorkIT {
         cluster.holdfast(0, "disarm", "--for", "2h", "--why", "new switch");
         assertThat(cluster.holdfast("status").text()).contains("DISARMED", "new switch");
         assertThat(cluster.holdfast("doctor").text()).contains("DISARMED");
-        assertThat(cluster.holdfast(1, "security", "enable", "--yes")).contains("run 'arm' first. Nothing was changed");
+        assertThat(cluster.holdfast(1, "security", "enable")).contains("run 'arm' first. Nothing was changed");
         String owner = cluster.owner();
         cluster.cutOff(owner);
         cluster.awaitLiveness(owner, Liveness.SUSPECT);
