@@ -20,8 +20,9 @@ record OpenProblem(List<Finding> findings) {
     /** Fewer guests get an entry each, with their own buttons. */
     private static final int MANY = 3;
 
-    /** A finding first says what is wrong in three words or more, and then why. */
-    private static final Pattern WHAT_AND_WHY = Pattern.compile("(\\S+ \\S+ .+?)(?:[:;] | (?=\\(on \\S+: ))(.*)");
+    /** A finding first says what is wrong in three words or more, and then why. A remark in brackets stays whole. */
+    private static final Pattern WHAT_AND_WHY =
+            Pattern.compile("(\\S+ \\S+ .+?)(?:[:;] (?![^()]*\\))| (?=\\(on \\S+: ))(.*)");
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d+ (?:s|m|h|copies)\\b");
     private static final Pattern VERB = Pattern.compile("(?<=guests |and |, )(is|was|has|waits|runs|does)\\b");
