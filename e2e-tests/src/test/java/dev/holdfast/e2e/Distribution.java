@@ -12,6 +12,9 @@ final class Distribution {
     static final Path LIBRARIES =
             Path.of("..", "services", "cli", "target", "lib").toAbsolutePath().normalize();
 
+    /** What this process was started with, for a program among the tests. {@link #use} replaces the property. */
+    static final String TEST_CLASS_PATH = System.getProperty("java.class.path");
+
     private Distribution() {}
 
     /** Nodes that this process starts get its class path: from now on that is the distribution. */

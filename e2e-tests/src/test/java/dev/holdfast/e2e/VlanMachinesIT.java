@@ -49,7 +49,7 @@ class VlanMachinesIT {
                         "--enable-native-access=ALL-UNNAMED",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        Distribution.TEST_CLASS_PATH,
                         getClass().getName(),
                         image)
                 .withErrors()
