@@ -127,8 +127,9 @@ final class GuestFileReference {
     /** The schema's words, with the units and values of the file. */
     private static String meaning(Field field) {
         Schema.Field avro = inSchema(field);
-        String[] parts =
-                avro.doc().replaceFirst(", in milliseconds, (?=[a-z]+ )", " ").split(",? in milliseconds", 2);
+        String[] parts = avro.doc()
+                .replaceFirst(", in milliseconds, (?!at most )(?=[a-z]+ )", " ")
+                .split(",? in milliseconds", 2);
         String doc = parts.length == 1
                 ? parts[0]
                 : parts[0]

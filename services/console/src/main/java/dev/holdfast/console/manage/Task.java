@@ -52,7 +52,7 @@ public enum Task {
             Field.optional("iso", "ISO image: its path on the nodes")),
     ADD_DISK(
             "Add a disk",
-            "A machine with a scsi drive gets it at once, any other at its next start.",
+            "A machine with a scsi drive and no mirror gets it at once, any other at its next start.",
             Field.of("file", "Name of its file", "data.raw"),
             Field.of("size", "Size", "64GiB")),
     POWER_BUTTON("Press the power button", "Its system decides what happens. Most shut down."),
