@@ -94,8 +94,9 @@ public final class RoutedSender implements SnapshotSender {
                 case SendOutcome.Refused refused -> new Sent.Failed(refused.refusal().detail());
                 case SendOutcome.Failed failed -> new Sent.Failed(failed.reason() + ": " + failed.detail());
             };
-        } catch (IOException unreadable) {
-            return new Sent.Failed(Failure.describe(unreadable));
+        } catch (IOException | RuntimeException failed) {
+            // Whatever it is, the caller must report it and try again.
+            return new Sent.Failed(Failure.describe(failed));
         }
     }
 }

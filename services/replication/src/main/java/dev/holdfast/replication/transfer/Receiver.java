@@ -215,7 +215,7 @@ final class Receiver {
                 } else {
                     answer(new Answer.Stored(stored.snapshot().id(), stored.bytes()));
                 }
-                // The owner notes the same meanwhile; until it has, either of them keeps the common one before.
+                // The owner notes the same meanwhile; until it has, it keeps the common one before.
                 driver.noteCommon(hello.volume(), hello.source(), stored.snapshot().id());
                 events.accept(new ReceiveEvent.Answered(hello.guest(), hello.volume()));
             }

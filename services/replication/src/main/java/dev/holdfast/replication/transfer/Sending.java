@@ -87,7 +87,7 @@ final class Sending {
             chunks.finish();
             watch.moved();
             allSent = true;
-            Answer verdict = await();
+            Answer verdict = verdict(accept, increment);
             return conclude(verdict, increment, chunks.bytes(), Duration.ofNanos(System.nanoTime() - start));
         } catch (NoSuchFileException gone) {
             return new SendOutcome.Failed(SendOutcome.Reason.NOTHING_TO_SEND, gone.getMessage());
@@ -116,11 +116,11 @@ final class Sending {
     private SendOutcome conclude(Answer verdict, Increment increment, long bytes, Duration took) throws IOException {
         return switch (verdict) {
             case Answer.Stored stored -> {
-                noteCommon(stored.snapshot(), increment);
+                noteCommon(stored.snapshot());
                 yield new SendOutcome.Stored(increment.snapshot(), increment.base(), bytes, took);
             }
             case Answer.Failed failed when failed.reason().equals(ReceiveEvent.Cause.UNUSABLE.name()) -> {
-                noteCommon(increment.snapshot().id(), increment);
+                noteCommon(increment.snapshot().id());
                 yield new SendOutcome.Unusable(increment.snapshot(), failed.detail());
             }
             case Answer.Failed failed -> notStored(failed);
@@ -130,11 +130,9 @@ final class Sending {
         };
     }
 
-    /** Each waits until the storage has written; so they wait together. */
-    private void noteCommon(String snapshot, Increment increment) throws IOException {
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(increment::close, Thread::startVirtualThread);
+    /** While the increment is still open: until this is noted, nothing else keeps retention from the next transfer's base. */
+    private void noteCommon(String snapshot) throws IOException {
         driver.noteCommon(hello.volume(), hello.target(), snapshot);
-        closed.join();
     }
 
     private static SendOutcome notStored(Answer.Failed failed) {
@@ -157,6 +155,18 @@ final class Sending {
             last.complete(answer);
         } catch (IOException e) {
             last.completeExceptionally(e);
+        }
+    }
+
+    /** A target whose answer is lost may hold the snapshot. If it had no base, that is the only one there can be. */
+    private Answer verdict(Answer.Accept accept, Increment increment) throws IOException {
+        try {
+            return await();
+        } catch (IOException unanswered) {
+            if (accept.base().isEmpty()) {
+                noteCommon(increment.snapshot().id());
+            }
+            throw unanswered;
         }
     }
 

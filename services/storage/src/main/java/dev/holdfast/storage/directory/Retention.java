@@ -24,8 +24,10 @@ final class Retention {
 
     void noteCommon(String node, String snapshot) throws IOException {
         VolumeName.require("node", node);
-        Path common = Durable.createDirectory(volume.layout.common());
-        Durable.replace(common.resolve(node), snapshot.getBytes(StandardCharsets.US_ASCII));
+        synchronized (volume) {
+            Path common = Durable.createDirectory(volume.layout.common());
+            Durable.replace(common.resolve(node), snapshot.getBytes(StandardCharsets.US_ASCII));
+        }
     }
 
     List<String> retain(int keep, Set<String> alsoKeep) throws IOException {
@@ -33,17 +35,23 @@ final class Retention {
             throw new IllegalArgumentException("keep " + keep + ": the last snapshot always stays, use 1 or more");
         }
         Set<String> kept = new HashSet<>(alsoKeep);
-        kept.addAll(commonWithOthers());
         kept.add(volume.standby);
         List<StoredSnapshot> all = volume.store.all();
         List<String> deleted = new ArrayList<>();
         for (StoredSnapshot old : all.subList(0, Math.max(0, all.size() - keep))) {
-            if (!kept.contains(old.id()) && volume.deleteUnlessUsed(old.id())) {
+            if (!kept.contains(old.id()) && deleteUnlessNeeded(old.id())) {
                 deleted.add(old.id());
             }
         }
         volume.images.tidy();
         return deleted;
+    }
+
+    /** In one step: a transfer may note its snapshot as common and release it at any moment. */
+    private boolean deleteUnlessNeeded(String snapshot) throws IOException {
+        synchronized (volume) {
+            return !commonWithOthers().contains(snapshot) && volume.deleteUnlessUsed(snapshot);
+        }
     }
 
     private Set<String> commonWithOthers() throws IOException {
