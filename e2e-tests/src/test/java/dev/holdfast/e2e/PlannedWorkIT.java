@@ -31,6 +31,8 @@ class PlannedWorkIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String DB = "records";
+    /** Each begins at a broker that Kafka picks at random. */
+    private static final int READS = 10;
 
     private TestCluster cluster;
 
@@ -130,6 +132,7 @@ class PlannedWorkIT {
         assertThat(cluster.holdfast("doctor").text()).contains("DISARMED");
         assertThat(cluster.holdfast(1, "security", "enable")).contains("run 'arm' first. Nothing was changed");
         String owner = cluster.owner();
+        readBesideADeposedLeader();
         cluster.cutOff(owner);
         cluster.awaitLiveness(owner, Liveness.SUSPECT);
         assertThat(cluster.holdfast(0, "why", DB)).contains("ran on " + owner + ", which is not live");
@@ -143,6 +146,22 @@ class PlannedWorkIT {
         cluster.awaitCalm();
         cluster.holdfast(0, "arm");
         assertThat(cluster.events(GuestEvent.RunnerDischarged.class)).isEmpty();
+    }
+
+    /** A broker that is cut off from the others goes on answering as the leader, with the log as it was. */
+    private void readBesideADeposedLeader() {
+        String leader = new Leaders(cluster).awaitTogether();
+        cluster.cutOff(leader);
+        cluster.awaitLiveness(leader, Liveness.SUSPECT);
+        for (int read = 0; read < READS; read++) {
+            assertThat(cluster.json(0, "status").getFirst().get("nodes"))
+                    .filteredOn(node -> leader.equals(node.get("node").asText()))
+                    .extracting(node -> node.get("liveness").asText())
+                    .containsExactly("suspect");
+        }
+        cluster.holdfast(0, "audit");
+        cluster.healLinks();
+        cluster.awaitCalm();
     }
 
     private String metrics(String node) {

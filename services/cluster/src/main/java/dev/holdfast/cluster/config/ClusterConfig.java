@@ -191,12 +191,17 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** {@code host:port} of every broker, for clients that know the host names of the nodes. */
     public String brokers() {
-        return voters.stream().map(node -> hostOf(node) + ":" + Ports.BROKER).collect(Collectors.joining(","));
+        return brokers(voters, Ports.BROKER);
+    }
+
+    /** {@code host:port} of the brokers of these voters. */
+    public String brokers(List<String> some, int port) {
+        return some.stream().map(node -> hostOf(node) + ":" + port).collect(Collectors.joining(","));
     }
 
     /** {@code host:port} of every broker, for whoever proves by name and password who they are. */
     public String brokersForUsers() {
-        return voters.stream().map(node -> hostOf(node) + ":" + Ports.USERS).collect(Collectors.joining(","));
+        return brokers(voters, Ports.USERS);
     }
 
     /** The loopback network. @throws IllegalStateException if the nodes have machines of their own */

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.names.NodeNames;
 import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ClusterSecrets;
@@ -70,6 +71,8 @@ public final class ClusterAccess implements AutoCloseable {
 
     private final ClusterConfig cluster;
     private final ClientSettings settings;
+    private final CurrentBrokers current;
+    private final int port;
     private final SchemaCatalogue schemas = SchemaCatalogue.load();
     private final SchemaIds ids;
     private final Codecs codecs;
@@ -93,8 +96,7 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** With these credentials, whatever the environment names. */
     public static ClusterAccess as(ClusterConfig cluster, Credentials credentials) {
-        return new ClusterAccess(
-                cluster, credentials instanceof Credentials.NameAndPassword ? cluster.brokersForUsers() : cluster.brokers(), credentials);
+        return new ClusterAccess(cluster, credentials);
     }
 
     /** Whether the folder holds a certificate of the administrator, its own or that of its node. */
@@ -110,15 +112,17 @@ public final class ClusterAccess implements AutoCloseable {
      */
     public static ClusterAccess asAdministrator(ClusterConfig cluster, ClusterFolder folder) {
         return cluster.secure()
-                ? new ClusterAccess(cluster, cluster.brokers(), Login.administrator(cluster, folder))
+                ? new ClusterAccess(cluster, Login.administrator(cluster, folder))
                 : to(cluster, folder);
     }
 
-    private ClusterAccess(ClusterConfig cluster, String brokers, Credentials credentials) {
+    private ClusterAccess(ClusterConfig cluster, Credentials credentials) {
         NodeNames.use(cluster);
         this.cluster = cluster;
         this.missing = () -> MissingVoters.ask(cluster);
-        this.settings = new ClientSettings(brokers, "cli-" + ProcessHandle.current().pid(), credentials);
+        this.port = credentials instanceof Credentials.NameAndPassword ? Ports.USERS : Ports.BROKER;
+        this.settings = new ClientSettings(cluster.brokers(cluster.voters(), port), "cli-" + ProcessHandle.current().pid(), credentials);
+        this.current = new CurrentBrokers(cluster);
         this.ids = SchemaIds.awaited(schemas);
         this.codecs = new Codecs(ids);
     }
@@ -193,6 +197,7 @@ public final class ClusterAccess implements AutoCloseable {
     public KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> own) {
         requireTheCluster();
         Map<String, Object> all = settings.reader("reader");
+        all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, currentBrokers());
         all.putAll(own);
         ClusterIdCheck check = new ClusterIdCheck(cluster, foreign -> {
             isTheCluster = false;
@@ -200,6 +205,10 @@ public final class ClusterAccess implements AutoCloseable {
             throw foreign;
         });
         return new KafkaConsumer<>(all, check, check);
+    }
+
+    private synchronized String currentBrokers() {
+        return cluster.brokers(isTheCluster ? current.voters(admin) : cluster.voters(), port);
     }
 
     /**
@@ -331,7 +340,8 @@ public final class ClusterAccess implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (admin != null) {
-            admin.close(CLOSE_WITHIN);
+            // Its only open calls are those that CurrentBrokers no longer waits for.
+            admin.close(Duration.ZERO);
         }
         Optional.ofNullable(producer.get()).ifPresent(kept -> kept.close(CLOSE_WITHIN));
     }
