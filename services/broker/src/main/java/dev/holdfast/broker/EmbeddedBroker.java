@@ -87,6 +87,12 @@ public final class EmbeddedBroker implements AutoCloseable {
             public GroupCoordinator groupCoordinator() {
                 return assignments.around(super.groupCoordinator());
             }
+
+            /** Scala's setter, by which the broker keeps the cache that it has just made. */
+            @Override
+            public void metadataCache_$eq(KRaftMetadataCache unused) {
+                super.metadataCache_$eq(new BrokerMetadataCache(config.id(), () -> raftManager().client().kraftVersion()));
+            }
         };
         stalls = new StallWatch(broker, assignments, Timing.named(config.cluster().profile()));
         controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2());

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * All brokers lose their power and one stays away: the other two lead every partition, and have every record that was
- * acknowledged. In all orders of dying and returning; {@code "-Dorder=abc .*"} runs those that die so.
+ * acknowledged. No transaction is left half done. In all orders of dying and returning; {@code "-Dorder=abc .*"} runs those that die so.
  */
 @Tag("release")
 class ColdStartOrdersIT {
@@ -54,6 +54,7 @@ class ColdStartOrdersIT {
         nodes.startAll();
         admin = nodes.admin();
         new TopicSetup(admin, 3).prepare(Duration.ofMinutes(2));
+        TransactionLoad.createTopics(admin);
     }
 
     @AfterAll
@@ -75,9 +76,11 @@ class ColdStartOrdersIT {
     void twoOfThreeLeadEverythingAndHaveAllThatWasAcknowledged(String dying, String returning) throws Exception {
         Acknowledged acknowledged = new Acknowledged(nodes.bootstrap(), TOPIC);
         admin.alterConsumerGroupOffsets(GROUP, Map.of(PARTITION, new OffsetAndMetadata(acknowledged.first()))).all().get();
+        TransactionLoad transactions = new TransactionLoad(nodes.bootstrap(), admin);
 
         die(dying.equals("at once") ? "abc" : dying, !dying.equals("at once"));
         long written = acknowledged.stop();
+        transactions.stop();
         long begun = System.nanoTime();
         for (String node : returning.split("")) {
             nodes.start(node);
@@ -89,8 +92,12 @@ class ColdStartOrdersIT {
         System.out.printf("| %s | %s | %s | %d | %s |%n", dying, returning, led ? "%.1f s".formatted(seconds) : "never",
                 written, led ? lost + (offsetKept ? "" : ", and the group's offset") : "-");
 
-        allBack();
-        assertThat(led).as("every partition has a leader").isTrue();
+        try {
+            assertThat(led).as("every partition has a leader").isTrue();
+            transactions.assertWhole();
+        } finally {
+            allBack();
+        }
         assertThat(lost).as("records lost of %d", written).isZero();
         assertThat(offsetKept).as("the offset that the group had committed").isTrue();
     }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -26,6 +28,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -235,6 +238,37 @@ class EmbeddedBrokerIT {
 
         nodes.awaitFullIsr(admin, TOPIC);
         assertThat(after.offset()).isGreaterThan(before.offset());
+    }
+
+    /** After a power cut the coordinator may lead before the other topics have leaders. One replica makes that moment last. */
+    @Test
+    @Order(4)
+    void aTransactionThatEndsWhileItsTopicHasNoLeaderIsEndedThereLater() throws Exception {
+        String topic = "only-on-b";
+        admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(2))).configs(Map.of("min.insync.replicas", "1")))).all().get();
+        TransactionTopics topics = new TransactionTopics(nodes.bootstrap(), admin);
+        try (KafkaProducer<byte[], byte[]> aborting = topics.producer("aborting", PATIENCE);
+                KafkaProducer<byte[], byte[]> committing = topics.producer("committing", PATIENCE);
+                ExecutorService ending = Executors.newCachedThreadPool()) {
+            aborting.beginTransaction();
+            aborting.send(TransactionTopics.record(topic, "aborted")).get();
+            committing.beginTransaction();
+            committing.send(TransactionTopics.record(topic, "committed")).get();
+            nodes.kill("b");
+            try {
+                nodes.await(admin, topic, partition -> partition.leader() == null);
+                // Not waited for: a request that the client repeats is answered only when b is back.
+                ending.execute(aborting::abortTransaction);
+                ending.execute(committing::commitTransaction);
+                topics.awaitDecided("aborting");
+                topics.awaitDecided("committing");
+            } finally {
+                nodes.start("b");
+                nodes.awaitFullIsr(admin, TOPIC);
+            }
+        }
+
+        assertThat(topics.committed(topic)).containsExactly("committed");
     }
 
     @Test
