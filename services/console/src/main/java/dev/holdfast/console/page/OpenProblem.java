@@ -20,9 +20,12 @@ record OpenProblem(List<Finding> findings) {
     /** Fewer guests get an entry each, with their own buttons. */
     private static final int MANY = 3;
 
-    /** A finding first says what is wrong in three words or more, and then why. A remark in brackets stays whole. */
+    /**
+     * A finding first says what is wrong in three words or more, and then why. A remark in brackets stays whole. The reason for
+     * disarming is a person's text, so it ends only with the last bracket.
+     */
     private static final Pattern WHAT_AND_WHY =
-            Pattern.compile("(\\S+ \\S+ .+?)(?:[:;] (?![^()]*\\))| (?=\\(on \\S+: ))(.*)");
+            Pattern.compile("(DISARMED by .+\\)|\\S+ \\S+ .+?)(?:[:;] (?![^()]*\\))| (?=\\(on \\S+: ))(.*)");
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d+ (?:s|m|h|copies)\\b");
     private static final Pattern VERB = Pattern.compile("(?<=guests |and |, )(is|was|has|waits|runs|does)\\b");

@@ -12,6 +12,8 @@ import dev.holdfast.view.overview.Overview;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannedWorkPagesTest {
 
@@ -24,6 +26,14 @@ class PlannedWorkPagesTest {
                 .allSatisfy(path -> assertThat(sentence(site, path))
                         .isEqualTo("DISARMED by nightshift (ticket 12: new &lt;switch&gt;; rack 2)."));
         assertThat(Site.text(site.page("/"))).contains("no guest fails over or is restarted", "holdfast arm");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ticket 12: new switch (rack 2)", "step 1): cables; step 2 (later", "(on b: new card)"})
+    void bracketsInTheReasonDoNotCutIt(String why) {
+        Site site = new Site(disarmed(SampleReadings.well(), why));
+
+        assertThat(sentence(site, "/")).isEqualTo("DISARMED by nightshift (" + why + ").");
     }
 
     @Test
