@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class DemoRun {
 
     private static final int LIMIT_MINUTES = 8;
+    private static final int LAST_LINES = 10;
 
     private DemoRun() {}
 
@@ -27,7 +28,9 @@ final class DemoRun {
         int status = run(folder, out, name, options);
         String text = Files.readString(out, StandardCharsets.UTF_8);
         List<String> lines = text.lines().filter(line -> line.startsWith("{")).toList();
-        assertThat(status).as("exit code; output:%n%s", text).isZero();
+        List<String> story = Files.readAllLines(folder.resolve("demo-" + name + ".err"));
+        String lastWords = String.join("\n", story.subList(Math.max(0, story.size() - LAST_LINES), story.size()));
+        assertThat(status).as("exit code; output:%n%s%s", text, lastWords).isZero();
         assertThat(lines).hasSize(1);
         assertThat(lines.getFirst())
                 .contains("\"verdict\":\"pass\"")
