@@ -50,8 +50,16 @@ class OlderPoolIT {
 
     /** Just after its datasets were unmounted zfs-fuse may call a pool busy. */
     private static void export(String node) {
-        assertThat(Waiting.until(() -> Compose.run("zpool", "export", "-f", POOLS.pools().pool(node)).code() == 0, Duration.ofSeconds(20)))
-                .as("the pool of %s is exported", node).isTrue();
+        assertThat(Waiting.until(() -> exported(node), Duration.ofSeconds(20))).as("the pool of %s is exported", node).isTrue();
+    }
+
+    private static boolean exported(String node) {
+        try {
+            TestPools.run("zpool", "export", POOLS.pools().pool(node));
+            return true;
+        } catch (IOException busy) {
+            return false;
+        }
     }
 
     private static void importAgain(String node) throws IOException {

@@ -144,7 +144,7 @@ public final class RehearsalRoom {
         if (kept) {
             narrator.say("The cluster stays up: './holdfast status --data " + folder + "' shows it, './holdfast down --data "
                     + folder + "' stops it."
-                    + pools.map(made -> " Then 'zpool destroy -f' removes the pools " + String.join(", ", made.names()) + ".")
+                    + pools.map(made -> " Then 'zpool destroy' removes the pools " + String.join(", ", made.names()) + ".")
                             .orElse(""));
             return;
         }
@@ -161,7 +161,7 @@ public final class RehearsalRoom {
     private void destroyPools() {
         List<String> left = pools.map(ZfsPools::destroy).orElse(List.of());
         if (!left.isEmpty()) {
-            narrator.say("These pools still exist. Remove each with 'zpool destroy -f POOL': " + String.join(", ", left));
+            narrator.say("These pools still exist. Remove each with 'zpool destroy POOL': " + String.join(", ", left));
         }
     }
 }

@@ -104,7 +104,7 @@ public final class ZfsPools {
 
     private boolean destroyed(String pool) {
         try {
-            zfs.run(List.of("zpool", "destroy", "-f", pool));
+            zfs.run(List.of("zpool", "destroy", pool));
             made.remove(pool);
             return true;
         } catch (IOException busy) {

@@ -56,7 +56,7 @@ class ThinDiskTest extends ArchiveFixture {
             assertThat(Files.mismatch(live.resolve("disk.raw"), restored.resolve("disk.raw")))
                     .isEqualTo(-1);
         } finally {
-            shell(temp, "umount small || true; zpool destroy -f " + pool);
+            shell(temp, "umount small || true; zpool destroy " + pool);
         }
     }
 }

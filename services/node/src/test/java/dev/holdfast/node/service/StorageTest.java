@@ -124,7 +124,7 @@ class StorageTest {
             Optional<String> dataset = Optional.of(pool + "/{node}");
             importedDataIsTakenOver(storage(dataset), staged(Optional.of(pool + "/a")));
         } finally {
-            zfs.runOnceFree(List.of("zpool", "destroy", "-f", pool));
+            zfs.runOnceFree(List.of("zpool", "destroy", pool));
         }
     }
 

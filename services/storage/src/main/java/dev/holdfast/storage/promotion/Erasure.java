@@ -4,9 +4,9 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.file.Mount;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -55,13 +55,10 @@ public final class Erasure {
         if (!Files.exists(folder)) {
             return false;
         }
-        String real = folder.toRealPath() + "/";
-        for (String mount : Files.readAllLines(Path.of("/proc/self/mounts"), StandardCharsets.ISO_8859_1)) {
-            String place = new String(
-                    mount.split(" ")[1].replace("\\040", " ").getBytes(StandardCharsets.ISO_8859_1),
-                    StandardCharsets.UTF_8);
-            if ((place + "/").startsWith(real)) {
-                throw new IOException("a file system is mounted at " + place + ". Unmount it");
+        String real = folder.toRealPath().toString();
+        for (Mount mount : Mount.all()) {
+            if (mount.isIn(real)) {
+                throw new IOException("a file system is mounted at " + mount.mountPoint() + ". Unmount it");
             }
         }
         FileTree.delete(folder);

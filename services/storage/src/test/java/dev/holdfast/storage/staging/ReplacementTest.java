@@ -170,7 +170,7 @@ class ReplacementTest {
                     Optional.of(pool + "/a"));
             isExchangedAndReplicated(ZfsDriver.open(new ZfsDriver.Config(pool + "/b", folder.resolve("b"), "b")));
         } finally {
-            zfs.runOnceFree(List.of("zpool", "destroy", "-f", pool));
+            zfs.runOnceFree(List.of("zpool", "destroy", pool));
         }
     }
 

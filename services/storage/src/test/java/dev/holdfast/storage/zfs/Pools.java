@@ -146,7 +146,7 @@ public final class Pools implements AutoCloseable {
     }
 
     private static void destroy(String pool) throws IOException {
-        onceFree(List.of("zpool", "destroy", "-f", pool));
+        onceFree(List.of("zpool", "destroy", pool));
     }
 
     /** A command on what was mounted: a daemon lets go of a file system a moment after its unmount has returned. */

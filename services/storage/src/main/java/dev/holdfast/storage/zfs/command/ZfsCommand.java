@@ -24,6 +24,7 @@ public final class ZfsCommand implements Zfs {
 
     @Override
     public List<String> run(List<String> command) throws IOException {
+        PendingCloses.awaitBefore(command, this);
         try (ZfsStream running = new ZfsStream(command, begin(command))) {
             running.input().close();
             // Read aside: a command that hangs does not close its output, and its time must run out all the same.
@@ -42,7 +43,7 @@ public final class ZfsCommand implements Zfs {
     }
 
     private static Process begin(List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = new ProcessBuilder(MountLock.around(command));
         // Reasons are read out of what a command says, so it has to say it in one language.
         builder.environment().put("LC_ALL", "C");
         try {
