@@ -121,6 +121,17 @@ class OrderAndRulesTest extends PlannedCluster {
         assertThat(run.decided(GuestEvent.MoveBegun.class)).hasSize(3);
     }
 
+    /** A restore or an import allows a guest only on the node that got its data, until it has run there. */
+    @Test
+    void aGuestMakesWayForOneThatMustRunApartAndIsAllowedNowhereElse() {
+        declare(with(on("a", "x"), NodeRules::apart, "y"));
+        declare(with(Guests.named("y"), NodeRules::allowed, "a"));
+        pass(30);
+
+        assertThat(places("x", "y")).matches("[bc]a");
+        assertThat(story()).isIn("+x -x +x +y", "+x -x +y +x");
+    }
+
     @Test
     void theHigherPriorityIsPlacedFirstAndLendsItselfToWhatItNeeds() {
         declare(
