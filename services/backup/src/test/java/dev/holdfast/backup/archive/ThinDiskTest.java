@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.backup.Progress;
 import dev.holdfast.storage.volume.ReadableSnapshot.Layout;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +59,8 @@ class ThinDiskTest extends ArchiveFixture {
             assertThat(Files.mismatch(live.resolve("disk.raw"), restored.resolve("disk.raw")))
                     .isEqualTo(-1);
         } finally {
-            shell(temp, "umount small || true; zpool destroy " + pool);
+            shell(temp, "umount small || true");
+            new ZfsCommand(Duration.ofMinutes(1)).runOnceFree(List.of("zpool", "destroy", pool));
         }
     }
 }

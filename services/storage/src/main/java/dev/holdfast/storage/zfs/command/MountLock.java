@@ -15,19 +15,18 @@ final class MountLock {
     /** Where the daemon takes commands. Its folder is the lock. */
     static final Path SOCKET = Path.of("/var/run/zfs/zfs_socket");
 
+    /** There a new clone is mounted even with {@code canmount=noauto}, and a rename mounts the dataset's clones anew. */
+    private static final List<String> MOUNTING =
+            List.of("zfs mount ", "zfs create ", "zfs clone ", "zfs rename ", "zfs set mountpoint=", "zpool import ");
+
     private MountLock() {}
 
     /** What to run for that command. It stays one process, so the lock ends when it is killed. */
     static List<String> around(List<String> command) {
-        if (!mounts(command) || !Files.exists(SOCKET)) {
+        if (MOUNTING.stream().noneMatch(String.join(" ", command)::startsWith) || !Files.exists(SOCKET)) {
             return command;
         }
         return Stream.concat(Stream.of("flock", "--no-fork", SOCKET.getParent().toString()), command.stream())
                 .toList();
-    }
-
-    /** There a new clone is mounted even with {@code canmount=noauto}. */
-    private static boolean mounts(List<String> command) {
-        return Stream.of("zfs mount ", "zfs create ", "zfs clone ").anyMatch(String.join(" ", command)::startsWith);
     }
 }

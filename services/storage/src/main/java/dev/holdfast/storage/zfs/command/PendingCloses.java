@@ -21,27 +21,27 @@ final class PendingCloses {
 
     private PendingCloses() {}
 
-    /** Waits for the file systems of zfs-fuse that this command will unmount, if any. */
+    /** Waits for the file systems of zfs-fuse at and below what this command unmounts, if any. */
     static void awaitBefore(List<String> command, Zfs zfs) throws IOException {
         if (!unmounts(command)) {
             return;
         }
-        String target = command.getLast();
+        String target = command.get(1).equals("rename") ? command.get(2) : command.getLast();
         for (Mount mount : Mount.all()) {
             boolean affected = mount.isIn(target) || (mount.source() + "/").startsWith(target + "/");
             if (affected && mount.type().equals("fuse.zfs")) {
-                await(mount, zfs);
+                await(mount, command, zfs);
             }
         }
     }
 
     private static boolean unmounts(List<String> command) {
         String line = String.join(" ", command);
-        return Stream.of("umount ", "zfs unmount ", "zfs destroy ", "zpool destroy ", "zpool export ")
+        return Stream.of("umount ", "zfs unmount ", "zfs destroy ", "zfs rename ", "zpool destroy ", "zpool export ")
                 .anyMatch(line::startsWith);
     }
 
-    private static void await(Mount mount, Zfs zfs) throws IOException {
+    private static void await(Mount mount, List<String> unmount, Zfs zfs) throws IOException {
         List<String> command = new ArrayList<>(List.of("stat", "--file-system", "--printf="));
         command.addAll(Collections.nCopies(ROUND_TRIPS, mount.mountPoint()));
         try {
@@ -49,7 +49,8 @@ final class PendingCloses {
         } catch (ZfsFailed failed) {
             // An error is an answer too: a file system that is gone or broken must not keep the unmount from running.
             if (failed.exitCode().isEmpty()) {
-                throw new IOException("cannot unmount " + mount.mountPoint() + ": zfs-fuse did not answer", failed);
+                throw ZfsFailed.notRun(
+                        unmount, new IOException("no answer was read from " + mount.mountPoint(), failed));
             }
         }
     }

@@ -24,6 +24,8 @@ class MountLockTest {
             Pools.zfs("snapshot", dataset + "@now");
             List<List<String>> mounting = List.of(
                     List.of("zfs", "mount", dataset),
+                    List.of("zfs", "set", "mountpoint=" + pools.mounts("b"), dataset),
+                    List.of("zfs", "rename", dataset, pools.pool("a") + "/renamed"),
                     List.of("zfs", "create", pools.pool("a") + "/created"),
                     List.of("zfs", "clone", dataset + "@now", pools.pool("a") + "/cloned"));
             Process other = new ProcessBuilder(

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PendingClosesTest {
 
     private static final String GUEST = "for _ in {1..900}; do exec {file}>>data; done; echo open; read -r";
-    private static final int UNWRITTEN_MEBIBYTES = 256;
+    /** Few, as the tests that run beside this one wait for the same daemon. */
+    private static final int UNWRITTEN_MEBIBYTES = 32;
 
     @TempDir
     private Path folder;
