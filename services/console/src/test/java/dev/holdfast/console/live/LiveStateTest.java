@@ -186,7 +186,7 @@ class LiveStateTest {
                 AUDIT_JOURNAL,
                 "",
                 new JournalInput(1, JournalEntry.VERSION, newest, START, null, null, Map.of(), ""))));
-        beats(100);
+        beats(102);
 
         assertThat(live.now().overview().health().headline()).contains("Nothing was decided for 20 s");
     }
@@ -290,7 +290,7 @@ class LiveStateTest {
                         1,
                         Map.of(),
                         0,
-                        -1,
+                        offsets.getOrDefault(NODE_HEARTBEATS, -1L),
                         time,
                         Duration.ofSeconds(10),
                         Duration.ofSeconds(5),

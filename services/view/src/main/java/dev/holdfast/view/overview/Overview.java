@@ -27,7 +27,7 @@ import java.util.Optional;
  * All that status shows.
  *
  * @param age since the newest heartbeat; null if that cannot be told
- * @param undecided for how long nodes have beaten since the newest heartbeat that was decided upon
+ * @param undecided for how long a heartbeat has stood on the log that nothing was decided upon
  * @param lastOutages per guest its last outage, as far as it is among the newest events
  * @param lastFailures per guest that does not answer why it failed last, as far as that is among them
  * @param reported what nodes say themselves, as that a disk hangs

@@ -38,6 +38,9 @@ public final class OverviewReader {
     /** @param withOutages whether to look up how long guests were away, which takes several reads of the log */
     public static Overview read(ClusterAccess access, boolean withOutages) {
         try (BeatTail beats = BeatTail.open(access)) {
+            // Of the heartbeats that were read before the journal: a slow reader must not blame the decision maker.
+            long journalled = JournalEnd.newestBeat(access);
+            Duration undecided = journalled < 0 ? Duration.ZERO : beats.beats().since(journalled);
             LastOutages outages = new LastOutages();
             LastFailures failures = new LastFailures();
             try (Timeline timeline = Timeline.fromLast(access, EVENTS)) {
@@ -49,12 +52,10 @@ public final class OverviewReader {
                 }
             }
             Map<String, LastOutages.Outage> last = withOutages ? outages.read(access) : Map.of();
-            long decided = JournalEnd.newestBeat(access);
             // Just before the heartbeats: what lies between the two readings counts as age of every copy.
             PresentState present = present(access);
             // Last, so that the others' reading is time in which a heartbeat may come.
             Duration age = beats.age();
-            Duration undecided = decided < 0 ? Duration.ZERO : beats.beats().since(decided);
             return new Overview(present.state(), beats.beats(), age, undecided, last, failures.all(), List.of());
         }
     }

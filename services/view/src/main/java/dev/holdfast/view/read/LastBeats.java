@@ -75,14 +75,14 @@ public final class LastBeats {
                 .max(Duration::compareTo);
     }
 
-    /** How long nodes have beaten since that offset, by the clock of the one that has for longest. */
+    /**
+     * For how long a beat after that offset has stood on the log, at least. A node counts from when it knew of one, so the time in
+     * which it was silent or its beats were on their way is left out.
+     */
     public Duration since(long offset) {
-        Map<String, Beat> then = new HashMap<>();
-        all.stream().filter(beat -> beat.offset() <= offset).forEach(beat -> then.put(beat.beat().node(), beat));
-        return newest.values().stream()
-                .map(now -> Optional.ofNullable(then.get(now.beat().node()))
-                        .map(before -> elapsed(before, now))
-                        .orElseGet(() -> lived(now.beat().node())))
+        return all.stream()
+                .filter(each -> each.beat().ackedOffset() > offset)
+                .map(each -> elapsed(each, newest.get(each.beat().node())))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
     }
