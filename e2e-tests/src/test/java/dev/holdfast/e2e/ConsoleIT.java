@@ -51,6 +51,9 @@ class ConsoleIT {
     void start() throws Exception {
         Browser.orSkip();
         cluster = TestCluster.withDatabase(GUEST, Duration.ofSeconds(10));
+        // The class before may have left a new controller. Decisions pause when the leaders follow it.
+        new Leaders(cluster).awaitTogether();
+        cluster.awaitCalm();
         receivers = new AlertReceivers();
         Path file = receivers.describe(cluster.folder().resolve("alerts.yaml"));
         cluster.holdfast(ExitCode.OK, "alerts", "set", file.toString(), "--settle", "2s");
