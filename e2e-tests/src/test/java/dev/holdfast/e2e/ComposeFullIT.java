@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What docker-compose.yml starts for people to look at. A Kafka UI and Grafana are in no package: they have to be pulled. */
-@Tag("long")
+@Tag("release")
 @NeedsDocker
 class ComposeFullIT {
 

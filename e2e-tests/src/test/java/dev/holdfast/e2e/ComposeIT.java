@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docker-compose.yml as it lies at the top, by the commands that the README names. */
-@Tag("long")
+@Tag("release")
 @NeedsDocker
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -69,7 +69,6 @@ class ComposeIT {
 
     @Test
     @Order(4)
-    @Tag("release")
     void whatWasKilledComesBackAndPrometheusHasAllServices() {
         // It may be dead already.
         Compose.run("docker", "kill", "holdfast-a");
@@ -105,7 +104,6 @@ class ComposeIT {
 
     @Test
     @Order(2)
-    @Tag("release")
     void theServicesOfAMachineAreRestartedOneByOneAndItsGuestAnswersAllTheTime() {
         String owner = runner();
         long epoch = guest().path("epoch").asLong();

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Machines in the formats of others are imported as docs/import.md says, and boot. */
+/** Machines in the formats of others are imported as docs/import.md says, and boot. The tag long repeats it with Debian 13. */
 @Order(102)
 @Tag("long")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImportedMachineIT {
 
@@ -127,7 +128,6 @@ class ImportedMachineIT {
     }
 
     @Test
-    @Tag("release")
     void bareDisksAndAMachineFromLibvirtBoot() throws Exception {
         boots("from-qcow2", qcow2);
         boots("from-vmdk", convert("vmdk", "from-vmdk.vmdk"));

@@ -39,7 +39,7 @@ class PackageIT {
     }
 
     @Test
-    void itIsInstalledRunsAClusterAndIsRemovedWithoutItsData() throws IOException {
+    void itIsInstalledAndIsRemovedWithoutItsData() throws IOException {
         assertThat(Files.size(PACKAGE)).isLessThan(90_000_000);
         in("dpkg", "-i", "--force-depends", "/tmp/holdfast.deb");
         assertThat(in("dpkg", "-s", "holdfast")).contains("Status: install ok", "Architecture: all").doesNotContainPattern("Recommends:.*zfs");
@@ -62,6 +62,21 @@ class PackageIT {
 
         assertThat(in("sh", "-c", "HOLDFAST_JAVA_OPTS=-Xlog:class+load holdfast --version | grep ' dev.holdfast.cli.Holdfast '"))
                 .contains("source: shared objects file");
+        in("holdfast", "init", "--data", DATA, "--address=a=127.0.0.1", "--address=b=127.0.0.2", "--address=c=127.0.0.3");
+
+        in("dpkg", "-i", "/tmp/holdfast-lab.deb");
+        assertThat(in("holdfast", "scenario", "list")).contains("owner-pulled");
+
+        in("dpkg", "-r", "--force-depends", "holdfast-lab", "holdfast");
+        in("test", "!", "-e", "/usr/lib/holdfast");
+        in("test", "-e", DATA + "/cluster.yaml");
+    }
+
+    @Test
+    @Tag("release")
+    void aClusterRunsOnItsRuntimeWhileThePackageIsReplaced() {
+        in("rm", "-r", "/opt/java");
+        in("dpkg", "-i", "/tmp/holdfast_amd64.deb");
         in("holdfast", "up", "--data", DATA, "--profile", "fast", "--timeout", "4m");
         assertThat(in("holdfast", "status", "--data", DATA)).contains("3 of 3 voters live").doesNotContain("restart is due");
         // Runtime and libraries are replaced under the nodes, which then start a guest.
@@ -74,13 +89,6 @@ class PackageIT {
                 + " | grep '\"guest\":\"shop-db\"' | grep '\"answering\":true'; do :; done");
         assertThat(in("holdfast", "node", "drain", "--data", DATA, "c")).contains("c may be stopped");
         in("holdfast", "down", "--data", DATA);
-
-        in("dpkg", "-i", "/tmp/holdfast-lab.deb");
-        assertThat(in("holdfast", "scenario", "list")).contains("owner-pulled");
-
-        in("dpkg", "-r", "--force-depends", "holdfast-lab", "holdfast");
-        in("test", "!", "-e", "/usr/lib/holdfast");
-        in("test", "-e", DATA + "/cluster.yaml");
     }
 
     private String in(String... command) {
