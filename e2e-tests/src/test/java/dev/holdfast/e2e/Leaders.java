@@ -89,14 +89,15 @@ final class Leaders {
     /** Waits until the controller leads everything, and all replicas are in sync. */
     String awaitTogether() {
         AtomicReference<String> leader = new AtomicReference<>();
-        cluster.await("one node leads everything", PATIENCE, () -> {
+        // A controller that is short of processor time waits for up to 100 s.
+        cluster.await("one node leads everything", PATIENCE.plusSeconds(100), () -> {
             leader.set(whoLeadsAll().orElse(null));
             return leader.get() != null;
         });
         return leader.get();
     }
 
-    private Optional<String> whoLeadsAll() {
+    Optional<String> whoLeadsAll() {
         try {
             String controller = controller();
             Set<String> leaders = new TreeSet<>();

@@ -40,11 +40,18 @@ public final class LeaderPlacement extends ThreadService {
      * middle of a failover, or again and again on a machine that cannot keep up, that costs more than it brings.
      */
     private static final Duration CALM = Duration.ofSeconds(20);
+    /**
+     * Until then a move also waits for processor time: a broker that has never led needs seconds of it, and the log stands still
+     * meanwhile. Shorter than the two minutes after which a step of a role move is given up.
+     */
+    private static final Duration AT_THE_LATEST = Duration.ofSeconds(100);
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(3);
     private static final String ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private final NodeConfig config;
     private final NodeFolder folder;
     private final VoterCopies copies;
+    private final CpuHeadroom headroom = new CpuHeadroom();
     private boolean areTopicsShort;
 
     public LeaderPlacement(NodeConfig config, NodeFolder folder) {
@@ -60,10 +67,10 @@ public final class LeaderPlacement extends ThreadService {
             long lookedAt = System.nanoTime();
             while (true) {
                 Thread.sleep(BETWEEN_LOOKS);
+                long waited = System.nanoTime() - lookedAt;
                 if (!isController()) {
                     lookedAt = System.nanoTime();
-                } else if (System.nanoTime() - lookedAt > CALM.toNanos()) {
-                    takeOver(admin);
+                } else if (waited > CALM.toNanos() && takeOver(admin, waited < AT_THE_LATEST.toNanos())) {
                     shortenCoordinatorTopics(admin);
                     lookedAt = System.nanoTime();
                 }
@@ -80,27 +87,39 @@ public final class LeaderPlacement extends ThreadService {
         }
     }
 
-    private void takeOver(Admin admin) throws InterruptedException {
+    /** @return false if a move is due and waits for processor time */
+    private boolean takeOver(Admin admin, boolean mayWait) throws InterruptedException {
         try {
-            if (!mayMove(admin)) {
-                return;
+            if (dueMoves(admin).isEmpty()) {
+                return true;
             }
-            Collection<TopicDescription> topics = admin
-                    .describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
-                    .allTopicNames().get().values();
-            if (!copies.complete(admin, topics)) {
-                return;
+            if (mayWait && !headroom.isEnough()) {
+                LOG.info("the leaders stay where they are for now: this node is short of processor time");
+                Thread.sleep(BETWEEN_TRIES);
+                return false;
             }
-            Map<TopicPartition, Optional<NewPartitionReassignment>> moves = LeaderOrder.toLead(config.id(), topics);
-            if (moves.isEmpty()) {
-                return;
+            // Anew, because seconds have passed.
+            Map<TopicPartition, Optional<NewPartitionReassignment>> moves = dueMoves(admin);
+            if (!moves.isEmpty()) {
+                admin.alterPartitionReassignments(moves).all().get();
+                admin.electLeaders(ElectionType.PREFERRED, moves.keySet()).partitions().get();
+                LOG.info("this broker leads {} more partitions, as its node is the controller", moves.size());
             }
-            admin.alterPartitionReassignments(moves).all().get();
-            admin.electLeaders(ElectionType.PREFERRED, moves.keySet()).partitions().get();
-            LOG.info("this broker leads {} more partitions, as its node is the controller", moves.size());
         } catch (ExecutionException | KafkaException notNow) {
             LOG.info("the leaders stay where they are for now: {}", notNow.toString());
         }
+        return true;
+    }
+
+    private Map<TopicPartition, Optional<NewPartitionReassignment>> dueMoves(Admin admin)
+            throws ExecutionException, InterruptedException {
+        if (!mayMove(admin)) {
+            return Map.of();
+        }
+        Collection<TopicDescription> topics = admin
+                .describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
+                .allTopicNames().get().values();
+        return copies.complete(admin, topics) ? LeaderOrder.toLead(config.id(), topics) : Map.of();
     }
 
     /** Once in the life of this process: the controller is the one broker that looks after Kafka's topics. */
