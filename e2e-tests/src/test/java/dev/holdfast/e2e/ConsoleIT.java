@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.NodeSuspected;
+import dev.holdfast.lab.roles.QuorumTask;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.browser.Tab;
@@ -39,6 +40,7 @@ class ConsoleIT {
 
     private static final String GUEST = "shop-db";
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
+    private static final String UNDECIDED = "Nothing was decided for";
     private static final Duration CHECK = Duration.ofSeconds(90);
 
     private TestCluster cluster;
@@ -277,6 +279,24 @@ class ConsoleIT {
                 .containsExactlyInAnyOrder("a", "b", "c");
     }
 
+    @Test
+    @Order(6)
+    @Tag("release")
+    void heartbeatsThatNobodyDecidesUponNeverLookWell() throws Exception {
+        List<String> nodes = cluster.machines().config().nodes();
+        try (QuorumTask task = new QuorumTask(cluster.processes())) {
+            for (String node : nodes) {
+                task.pause(node);
+            }
+            page.await("#sentence", UNDECIDED);
+            assertThat(cluster.holdfast(ExitCode.FAILED, "status", "--short")).contains(UNDECIDED);
+            for (String node : nodes) {
+                task.resume(node);
+            }
+        }
+        page.await(WELL);
+    }
+
     private interface Fault {
         void happen() throws Exception;
     }
@@ -297,7 +317,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     @Tag("release")
     void eightTabsShowAnErrorAsTextAndNoneShowsASecret() throws Exception {
         List<ConsolePage> tabs = new ArrayList<>(List.of(page));
@@ -352,7 +372,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     @Tag("release")
     void aSiteIsNeverShownUnderTheNameOfAnother() throws Exception {
         try (TwoSites sites = new TwoSites(cluster, browser)) {
@@ -362,7 +382,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     @Tag("release")
     void norUnderThatOfOneThatWasReadUntilItDied() throws Exception {
         try (TwoSites sites = new TwoSites(cluster, browser)) {
