@@ -40,7 +40,6 @@ class ConsoleIT {
 
     private static final String GUEST = "shop-db";
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
-    private static final String UNDECIDED = "Nothing was decided for";
     private static final Duration CHECK = Duration.ofSeconds(90);
 
     private TestCluster cluster;
@@ -288,8 +287,8 @@ class ConsoleIT {
             for (String node : nodes) {
                 task.pause(node);
             }
-            page.await("#sentence", UNDECIDED);
-            assertThat(cluster.holdfast(ExitCode.FAILED, "status", "--short")).contains(UNDECIDED);
+            page.await("#sentence", "nothing is being decided");
+            assertThat(cluster.holdfast(ExitCode.FAILED, "status", "--short")).contains("Nothing was decided for");
             for (String node : nodes) {
                 task.resume(node);
             }
