@@ -5,7 +5,7 @@
 
   <groupId>dev.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
   <description>An event-sourced high-availability cluster manager on Apache Kafka.</description>
@@ -48,6 +48,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+
+    <!-- Ends the names of our jars in every release: running supervisors and stored guests have them in their class paths. -->
+    <jar.suffix>-0.1.0-SNAPSHOT</jar.suffix>
 
     <kafka.version>4.4.0</kafka.version>
     <avro.version>1.12.2</avro.version>
@@ -267,6 +270,7 @@
   </profiles>
 
   <build>
+    <finalName>${project.artifactId}${jar.suffix}</finalName>
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>

@@ -2,7 +2,7 @@
 asyncapi: 3.0.0
 info:
   title: Holdfast
-  version: 0.1.0
+  version: 0.4.0
   description: 'The topics of a Holdfast cluster. Operations are named as seen from the cluster: it receives what operators
     write, and sends the rest. A value is 0x00, the id of its schema in four bytes (big-endian), and Avro. Every topic has
     one partition.'

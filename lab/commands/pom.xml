@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-lab</artifactId>
@@ -38,16 +38,16 @@
         <configuration><outputDirectory>${launcher.libraries}</outputDirectory></configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
             <id>simulator-for-the-launcher</id>
             <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <includeArtifactIds>holdfast-simulator</includeArtifactIds>
-              <outputDirectory>${launcher.libraries}</outputDirectory>
+              <executable>${project.basedir}/../../infra/build/copy-jars</executable>
+              <arguments><argument>${launcher.libraries}</argument><argument>${jar.suffix}.jar</argument><classpath/></arguments>
             </configuration>
           </execution>
         </executions>

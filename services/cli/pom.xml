@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-cli</artifactId>
@@ -61,7 +61,23 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>dev.holdfast</excludeGroupIds>
               <outputDirectory>${launcher.libraries}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>modules-of-the-launcher</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/../../infra/build/copy-jars</executable>
+              <arguments><argument>${launcher.libraries}</argument><argument>${jar.suffix}.jar</argument><classpath/></arguments>
             </configuration>
           </execution>
         </executions>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-guard</artifactId>
@@ -34,7 +34,15 @@
         <!-- A running supervisor of an older release starts the guard with that release's list of jars, so this jar names all that it needs. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration><archive><manifest><addClasspath>true</addClasspath></manifest></archive></configuration>
+        <configuration>
+          <archive>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathLayoutType>custom</classpathLayoutType>
+              <customClasspathLayout>$${artifact.file.name}</customClasspathLayout>
+            </manifest>
+          </archive>
+        </configuration>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>

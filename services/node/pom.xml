@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.holdfast</groupId>
     <artifactId>holdfast</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-node</artifactId>
@@ -56,7 +56,11 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifest><addClasspath>true</addClasspath></manifest>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathLayoutType>custom</classpathLayoutType>
+              <customClasspathLayout>$${artifact.file.name}</customClasspathLayout>
+            </manifest>
           </archive>
         </configuration>
       </plugin>
