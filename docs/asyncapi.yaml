@@ -54,6 +54,8 @@ channels:
         $ref: '#/components/messages/cluster.settings.ClusterSettings'
       RegisteredSchemas:
         $ref: '#/components/messages/cluster.settings.RegisteredSchemas'
+      RaiseRules:
+        $ref: '#/components/messages/cluster.settings.RaiseRules'
     bindings:
       kafka:
         topic: cluster.settings
@@ -407,6 +409,7 @@ operations:
     messages:
       - $ref: '#/channels/cluster.settings/messages/ClusterSettings'
       - $ref: '#/channels/cluster.settings/messages/RegisteredSchemas'
+      - $ref: '#/channels/cluster.settings/messages/RaiseRules'
     reply:
       channel:
         $ref: '#/channels/cluster.events'
@@ -622,7 +625,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: cluster, or schemas.'
+            description: 'UTF-8: cluster, schemas, or rules.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -647,7 +650,30 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: cluster, or schemas.'
+            description: 'UTF-8: cluster, schemas, or rules.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    cluster.settings.RaiseRules:
+      name: RaiseRules
+      title: RaiseRules
+      summary: Puts a version of the rules in force, under the key "rules". Written by the init of a cluster and by schemas
+        register. It never lowers the version.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.RaiseRules
+      payload:
+        $ref: '#/components/schemas/cluster.settings-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: cluster, schemas, or rules.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -2265,14 +2291,14 @@ components:
     cluster.settings-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.settings-value
-      x-version: 4
-      x-derived-id: 1636693963
+      x-version: 5
+      x-derived-id: 2028919718
       schema:
         type: record
         name: ClusterSettingsValue
         namespace: dev.holdfast
         doc: 'Versioned settings that hold for the whole cluster. Written by: operators, and the explicit init of a cluster.
-          Key: cluster, or schemas.'
+          Key: cluster, schemas, or rules.'
         fields:
           - name: summary
             type: string
@@ -2497,6 +2523,25 @@ components:
                             type: int
                             doc: 'The id that values carry: the one that the registry gave, or the derived one without a registry.'
                     doc: What may be written and read, one entry for each version of each subject.
+              - type: record
+                name: RaiseRules
+                doc: Puts a version of the rules in force, under the key "rules". Written by the init of a cluster and by
+                  schemas register. It never lowers the version.
+                fields:
+                  - name: version
+                    type:
+                      type: enum
+                      name: RulesVersion
+                      doc: 'A version of the rules by which the cluster decides. V2: those of releases 0.1 and 0.2. V3: those
+                        of 0.3. V4: those of 0.4, the first that the log states.'
+                      symbols:
+                        - V2
+                        - V3
+                        - V4
+                    doc: The version that is to be in force.
+                  - name: who
+                    type: string
+                    doc: Who asks, as user@host.
             doc: 'What is said: one of the records this topic carries.'
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -6570,8 +6615,8 @@ components:
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
-      x-version: 8
-      x-derived-id: 2077128311
+      x-version: 9
+      x-derived-id: 1718644981
       schema:
         type: record
         name: ClusterEventsValue
@@ -10736,13 +10781,31 @@ components:
                           - name: says
                             type: string
                             doc: What happened, for people.
+                      - type: record
+                        name: RulesRaised
+                        doc: A later version of the rules is in force, from the next decision on.
+                        fields:
+                          - name: version
+                            type:
+                              type: enum
+                              name: RulesVersion
+                              doc: 'A version of the rules by which the cluster decides. V2: those of releases 0.1 and 0.2.
+                                V3: those of 0.3. V4: those of 0.4, the first that the log states.'
+                              symbols:
+                                - V2
+                                - V3
+                                - V4
+                            doc: The version that is in force now.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
-      x-version: 8
-      x-derived-id: 2043512814
+      x-version: 9
+      x-derived-id: 1315190422
       schema:
         type: record
         name: ClusterStateValue
@@ -11632,6 +11695,20 @@ components:
                                     doc: Whether its low battery put it into maintenance.
                             doc: Each host that has reported, by node.
                     doc: 'Planned work. Null: none.'
+                    default: null
+                  - name: rules
+                    type:
+                      - 'null'
+                      - type: enum
+                        name: RulesVersion
+                        doc: 'A version of the rules by which the cluster decides. V2: those of releases 0.1 and 0.2. V3:
+                          those of 0.3. V4: those of 0.4, the first that the log states.'
+                        symbols:
+                          - V2
+                          - V3
+                          - V4
+                    doc: 'The version of the rules in force. Null: the log states none yet, and the rules of a release before
+                      0.4 apply.'
                     default: null
               - type: record
                 name: Progress
@@ -14471,8 +14548,8 @@ components:
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
-      x-version: 8
-      x-derived-id: 1645380286
+      x-version: 9
+      x-derived-id: 1390521316
       schema:
         type: record
         name: AuditJournalValue
@@ -18739,6 +18816,24 @@ components:
                                 - name: says
                                   type: string
                                   doc: What happened, for people.
+                            - type: record
+                              name: RulesRaised
+                              doc: A later version of the rules is in force, from the next decision on.
+                              fields:
+                                - name: version
+                                  type:
+                                    type: enum
+                                    name: RulesVersion
+                                    doc: 'A version of the rules by which the cluster decides. V2: those of releases 0.1 and
+                                      0.2. V3: those of 0.3. V4: those of 0.4, the first that the log states.'
+                                    symbols:
+                                      - V2
+                                      - V3
+                                      - V4
+                                  doc: The version that is in force now.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -58,7 +58,7 @@ class StoredDataIT {
             cluster.proveSafety();
 
             assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
-            cluster.await("the rules of this release apply", PATIENCE, () -> cluster.state().filter(Rules::areCurrent).isPresent());
+            cluster.await("the rules of this release apply", PATIENCE, () -> cluster.state().filter(state -> state.hasRules(RulesVersion.NEWEST)).isPresent());
             cluster.proveSafety();
         }
     }

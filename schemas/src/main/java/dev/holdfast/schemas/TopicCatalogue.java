@@ -34,12 +34,12 @@ public final class TopicCatalogue {
 
     public static final Topic CLUSTER_SETTINGS = new Topic(
             "cluster.settings",
-            "cluster, or schemas",
+            "cluster, schemas, or rules",
             "operators, and the explicit init of a cluster",
             "Versioned settings that hold for the whole cluster.",
             false,
             false,
-            List.of("ClusterSettings", "RegisteredSchemas"),
+            List.of("ClusterSettings", "RegisteredSchemas", "RaiseRules"),
             null,
             byWriter(newest(), INPUT_BYTES));
 

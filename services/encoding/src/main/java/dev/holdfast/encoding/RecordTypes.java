@@ -15,6 +15,7 @@ import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterView;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
 final class RecordTypes {
 
     static final List<Class<?>> ALL = Stream.of(
-                    NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, GuestSpecChange.class, OperatorCommand.class,
+                    NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, RaiseRules.class, GuestSpecChange.class,
+                    OperatorCommand.class,
                     GuestEvent.GuestCommand.class, GuestReport.class, FenceEvent.PowerOrder.class, FenceReport.class,
                     AlertReport.class, ReadinessReport.class, HostReport.class, FenceCheck.class, PowerOnReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
@@ -58,7 +59,7 @@ final class Performance {
         Scenario.Scheduler scheduler = scenario.scheduler();
         if (scheduler != null) {
             scheduler.nodes().forEach((node, size) -> run.act(new Action.HostIs(node, size, UpsStatus.NONE)));
-            errand(() -> run.state().hasCurrentRules(), scenario.end(), () -> ask(new OperatorCommand.SetBalancing(scheduler.balancing())));
+            errand(() -> run.state().hasRules(RulesVersion.V3), scenario.end(), () -> ask(new OperatorCommand.SetBalancing(scheduler.balancing())));
         }
         scenario.services().forEach((id, service) -> errand(
                 () -> run.now().compareTo(SETTLES_WITHIN) > 0 && isThere(service.node()), scenario.end(),

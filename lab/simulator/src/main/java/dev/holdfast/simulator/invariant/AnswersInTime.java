@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.invariant;
 
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -17,7 +18,7 @@ public final class AnswersInTime extends Invariant {
     /** Whether that guest is where it should be, or says why not. */
     public static boolean isWell(ClusterState state, GuestState guest) {
         if (guest.phase() instanceof GuestPhase.Errored errored) {
-            return !state.hasCurrentRules() || errored.stuck() != null || guest.removing() || !guest.runners().isEmpty()
+            return !state.hasRules(RulesVersion.V3) || errored.stuck() != null || guest.removing() || !guest.runners().isEmpty()
                     || guest.requested() != RequestedState.STARTED || guest.spec().restart().retryError().isZero();
         }
         if (!guest.isWanted()) {

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.FenceEvent.PowerRestored;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class NoNeedlessCut extends Invariant {
     private void ordered(FenceNode order, ClusterState state) {
         require(!frozen, order.summary() + ", while the log is frozen");
         ClusterSettings settings = state.settings();
-        if (!state.hasCurrentRules() && state.node(order.node()).settingsVersion() != settings.version()) {
+        if (!state.hasRules(RulesVersion.V3) && state.node(order.node()).settingsVersion() != settings.version()) {
             // Earlier releases count rounds across a change of the settings, and their journals have to replay.
             return;
         }

@@ -244,7 +244,8 @@ public final class Receipts {
             case GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.DropAside _, GuestEvent.PerformAction _,
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
-                    NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _ -> false;
+                    NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _,
+                    ClusterEvent.RulesRaised _ -> false;
             case BackupEvent _, GuestEvent.DeleteVolume _, StorageEvent.DeletionAnswered _ -> false;
             case GuestEvent about -> about.guest().equals(guest);
             case NodeEvent about -> ranOn.test(about.node());

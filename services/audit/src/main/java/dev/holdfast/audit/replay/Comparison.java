@@ -182,6 +182,6 @@ final class Comparison {
         }
         return new ReplayResult(
                 entries, inputs, decisions, mismatches, checkpoints, foldedFrom, Optional.ofNullable(first), faults,
-                seconds > 0 ? entries / seconds : 0);
+                seconds > 0 ? entries / seconds : 0, (state == null ? ClusterState.EMPTY : state).rulesInForce());
     }
 }

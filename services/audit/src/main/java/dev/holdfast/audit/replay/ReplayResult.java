@@ -1,5 +1,6 @@
 package dev.holdfast.audit.replay;
 
+import dev.holdfast.core.message.RulesVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,11 +16,12 @@ import java.util.Optional;
  * @param firstMismatch the first of them; empty for none
  * @param faults what is wrong with the journal itself: gaps, entries that cannot be read; at most the first 20
  * @param entriesPerSecond how fast it went
+ * @param rules the version in force at the end
  */
 public record ReplayResult(
         long entries, long inputs, long decisions, long mismatches, long checkpoints, long from,
         Optional<Mismatch> firstMismatch,
-        List<String> faults, double entriesPerSecond) {
+        List<String> faults, double entriesPerSecond, RulesVersion rules) {
 
     public ReplayResult {
         faults = List.copyOf(faults);

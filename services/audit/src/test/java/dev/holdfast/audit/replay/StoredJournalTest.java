@@ -3,6 +3,7 @@ package dev.holdfast.audit.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.audit.file.JournalFile;
+import dev.holdfast.core.message.RulesVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

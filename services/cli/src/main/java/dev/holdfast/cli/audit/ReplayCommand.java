@@ -62,6 +62,7 @@ public final class ReplayCommand extends JournalVerb implements TopCommand {
                 .and("from", result.from())
                 .and("firstMismatch", result.firstMismatch().map(Mismatch::sentence).orElse(null))
                 .and("faults", result.faults())
-                .and("entriesPerSecond", Math.round(result.entriesPerSecond()));
+                .and("entriesPerSecond", Math.round(result.entriesPerSecond()))
+                .and("rules", result.rules().number());
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.settings;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.RegisteredSchemas.RegisteredSchema;
@@ -31,8 +32,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "register",
         description = {
-            "Activate the schemas of this release after all nodes are upgraded.",
-            "Until then, nodes write with the schemas of the previous release, so you can still downgrade a node. "
+            "Activate the schemas and rules of this release after all nodes are upgraded.",
+            "Until then, nodes write and decide as the previous release did, so you can still downgrade a node. "
                     + "The command is refused while a node does not know the new schemas. It also raises Kafka's feature levels.",
             "If the cluster has a registry, the schemas are registered there first and the log records their ids. "
                     + "Nodes never contact the registry.",
@@ -68,6 +69,9 @@ final class SchemasRegister extends Verb {
             if (!fresh.isEmpty()) {
                 putInForce(access, config, before, fresh);
             }
+            if (RulesUpgrade.raise(access, config, without)) {
+                screen().progress("rules version " + RulesVersion.NEWEST.number() + " is in force");
+            }
             String features = KafkaFeatures.raise(config, clusterFolder());
             if (!features.isEmpty()) {
                 screen().progress(features);
@@ -78,7 +82,8 @@ final class SchemasRegister extends Verb {
                             : fresh.size() + " schemas are in force now; nodes write with them within seconds",
                     Fields.of("registryUrl", given.registryUrl())
                             .and("schemas", given.schemas().size())
-                            .and("new", fresh.stream().map(RegisteredSchema::subject).toList()));
+                            .and("new", fresh.stream().map(RegisteredSchema::subject).toList())
+                            .and("rules", RulesVersion.NEWEST.number()));
         }
     }
 

@@ -150,7 +150,8 @@ public final class SampleReadings {
                 state.answered(),
                 attention,
                 StorageState.NONE,
-                state.plans());
+                state.plans(),
+                state.rules());
         return withState(reading, view.with(Progress.of(state), state.nodes(), state.guests()));
     }
 

@@ -1,13 +1,14 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RulesVersion;
 
 /** A decision about the cluster as a whole. */
 public sealed interface ClusterEvent extends Event
         permits ClusterEvent.SettingsApplied, ClusterEvent.SettingsRefused, ClusterEvent.ClusterFrozen,
                 ClusterEvent.ClusterThawed, ClusterEvent.DecisionsSuspended, ClusterEvent.DecisionsResumed,
                 ClusterEvent.ColdStartNoticed, ClusterEvent.ColdStartEnded, ClusterEvent.RecordRefused,
-                ClusterEvent.CommandAnswered, AttentionEvent, PlanEvent {
+                ClusterEvent.CommandAnswered, ClusterEvent.RulesRaised, AttentionEvent, PlanEvent {
 
     @Override
     default String entity() {
@@ -27,6 +28,14 @@ public sealed interface ClusterEvent extends Event
         @Override
         public String summary() {
             return "settings v" + version + " refused: " + reason;
+        }
+    }
+
+    /** A later version of the rules is in force, from the next decision on. */
+    record RulesRaised(RulesVersion version, String who) implements ClusterEvent {
+        @Override
+        public String summary() {
+            return "rules version " + version.number() + " is in force, raised by " + who;
         }
     }
 

@@ -11,6 +11,7 @@ import dev.holdfast.core.event.RoleEvent;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Lapsed;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ColdStart;
@@ -55,6 +56,7 @@ public final class Fold {
             case ClusterEvent.SettingsApplied applied ->
                 FenceFold.afterSettings(withoutRemoved(state, applied.settings()).withSettings(applied.settings()));
             case ClusterEvent.SettingsRefused refused -> state;
+            case ClusterEvent.RulesRaised raised -> state.withRules(raised.version());
             case ClusterEvent.ClusterFrozen frozen ->
                 edited(state, state.guests().values(), guest -> guest.mirror() != null, MirrorFold::doubt)
                         .withFrozen(new Frozen(frozen.reason(), LogTimer.startingAfter(state.logOffset())));
@@ -146,11 +148,11 @@ public final class Fold {
         return edited(state, state.guestsOn(node.name()), guest -> guest.migration() != null, MirrorFold::forgetFailure);
     }
 
-    /** Its guests need not leave any more. Older releases report no host, so their journals replay the same. */
+    /** Its guests need not leave any more. Release 0.3 knew that once the node had reported its host. */
     private static ClusterState drainWaitsOver(ClusterState state, NodeState node) {
         Predicate<GuestState> waited = guest -> guest.waiting() != null
                 && guest.phase() instanceof GuestPhase.Running
-                && state.plans().hosts().containsKey(node.name());
+                && (state.hasRules(RulesVersion.V4) || state.plans().hosts().containsKey(node.name()));
         return edited(state, state.guestsOn(node.name()), waited, edit -> edit.waiting = null);
     }
 

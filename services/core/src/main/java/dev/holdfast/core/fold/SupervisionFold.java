@@ -3,6 +3,7 @@ package dev.holdfast.core.fold;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
@@ -79,7 +80,7 @@ final class SupervisionFold {
 
     /** Only the end that begins an outage counts: a guest that does not come back at all has an alert for that. */
     private static Supervision counted(ClusterState state, GuestEdit edit, Supervision before) {
-        boolean counts = state.hasCurrentRules()
+        boolean counts = state.hasRules(RulesVersion.V3)
                 && edit.requested == RequestedState.STARTED
                 && edit.outage == null
                 && before.maintenance() == null;

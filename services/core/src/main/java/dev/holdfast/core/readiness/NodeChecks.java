@@ -24,7 +24,7 @@ public final class NodeChecks {
 
     private NodeChecks() {}
 
-    /** Whether any node has ever reported. None does under the schemas of an older release. */
+    /** Whether any node has ever reported. None does under the schemas of 0.1 or 0.2. */
     public static boolean areOn(ClusterState state) {
         return state.nodes().values().stream().anyMatch(node -> node.readiness() != null);
     }

@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.plan.Plans;
@@ -23,6 +24,7 @@ import java.util.Map;
  * @param attention alerts and claims
  * @param clock log time for alerts, claims and backups
  * @param storage renamed guests and data to delete
+ * @param rules the version that the log states; null before 0.4's. Ask {@link #hasRules} instead
  */
 public record ClusterState(
         ClusterSettings settings,
@@ -38,7 +40,8 @@ public record ClusterState(
         Attention attention,
         AlertClock clock,
         StorageState storage,
-        Plans plans) {
+        Plans plans,
+        RulesVersion rules) {
 
     /** How many command ids are remembered against repetition. */
     public static final int ANSWERED_KEPT = 256;
@@ -58,7 +61,7 @@ public record ClusterState(
             long epochs, long decisions, List<String> answered, Map<String, NodeState> nodes,
             Map<String, GuestState> guests) {
         this(settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                Attention.NONE, AlertClock.ZERO, StorageState.NONE, Plans.NONE);
+                Attention.NONE, AlertClock.ZERO, StorageState.NONE, Plans.NONE, null);
     }
 
     public boolean isVoter(String node) {
@@ -156,17 +159,31 @@ public record ClusterState(
                 return true;
             }
         }
-        return false;
+        return rules != null;
     }
 
-    /** Whether a node has reported its readiness. Once true, it stays so. See {@code core.decide.Rules}. */
-    public boolean hasCurrentRules() {
+    /** Whether the rules of that version, or later ones, are in force. Once true, it stays so. */
+    public boolean hasRules(RulesVersion version) {
+        return rulesInForce().isAtLeast(version);
+    }
+
+    /** Before 0.4 the log stated no version. The rules of 0.3 began with the first report of readiness, which needs its schemas. */
+    public RulesVersion rulesInForce() {
+        if (rules != null) {
+            return rules;
+        }
         for (NodeState node : nodes.values()) {
             if (node.readiness() != null) {
-                return true;
+                return RulesVersion.V3;
             }
         }
-        return false;
+        return RulesVersion.V2;
+    }
+
+    public ClusterState withRules(RulesVersion next) {
+        return new ClusterState(
+                settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
+                attention, clock, storage, plans, next);
     }
 
     /** The clock begins anew when nothing needs it: one that has stood would count the whole pause at its next step. */
@@ -183,98 +200,98 @@ public record ClusterState(
     public ClusterState with(ClusterSettings otherSettings, Map<String, NodeState> otherNodes) {
         return new ClusterState(
                 otherSettings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, otherNodes,
-                guests, attention, clock, storage, plans);
+                guests, attention, clock, storage, plans, rules);
     }
 
     public ClusterState withNode(NodeState node) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, Sorted.with(nodes,
-                node.name(), node), guests, attention, clock, storage, plans);
+                node.name(), node), guests, attention, clock, storage, plans, rules);
     }
 
     public ClusterState withGuest(GuestState guest) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().with(guest), attention, clock, storage, plans);
+                table().with(guest), attention, clock, storage, plans, rules);
     }
 
     public ClusterState withoutGuest(String name) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes,
-                table().without(name), attention, clock, storage, plans);
+                table().without(name), attention, clock, storage, plans, rules);
     }
 
     public ClusterState withSettings(ClusterSettings next) {
         return new ClusterState(
                 next, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     ClusterState withNextOffset(long next) {
         return new ClusterState(
                 settings, next, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     public ClusterState withSuspended(boolean next) {
         return new ClusterState(
                 settings, nextOffset, next, frozen, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     public ClusterState withFrozen(Frozen next) {
         return new ClusterState(
                 settings, nextOffset, suspended, next, coldStart, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     public ClusterState withColdStart(ColdStart next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, next, epochs, decisions, answered, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     public ClusterState withEpoch(long seen) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, Math.max(epochs, seen), decisions, answered, nodes,
-                guests, attention, clock, storage, plans);
+                guests, attention, clock, storage, plans, rules);
     }
 
     public ClusterState withAnswered(List<String> ids) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, ids, nodes, guests, attention,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     public ClusterState withAttention(Attention next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests, next,
-                clock, storage, plans);
+                clock, storage, plans, rules);
     }
 
     ClusterState withClock(AlertClock next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, next, storage, plans);
+                attention, next, storage, plans, rules);
     }
 
     public ClusterState withStorage(StorageState next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, clock, next, plans);
+                attention, clock, next, plans, rules);
     }
 
     /** The state after one more decision was numbered. */
     public ClusterState withDecision() {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions + 1, answered, nodes, guests,
-                attention, clock, storage, plans);
+                attention, clock, storage, plans, rules);
     }
 
     public ClusterState withPlans(Plans next) {
         return new ClusterState(
                 settings, nextOffset, suspended, frozen, coldStart, epochs, decisions, answered, nodes, guests,
-                attention, clock, storage, next);
+                attention, clock, storage, next, rules);
     }
 
     /** Whether the cluster is disarmed or stopped, so that it starts, moves and switches off nothing by itself. */

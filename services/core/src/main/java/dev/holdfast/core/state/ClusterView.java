@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.Plans;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,11 @@ import java.util.Map;
  * @param answered ids of the newest commands answered, oldest first
  * @param attention alerts and claims; null, as older schemas give it, stands for none
  * @param storage renamed guests and data to delete; null stands for none
+ * @param rules the version of the rules that the log states; null before 0.4's
  */
 public record ClusterView(
         ClusterSettings settings, boolean suspended, Frozen frozen, ColdStart coldStart, long epochs,
-        List<String> answered, Attention attention, StorageState storage, Plans plans) {
+        List<String> answered, Attention attention, StorageState storage, Plans plans, RulesVersion rules) {
 
     public ClusterView {
         answered = List.copyOf(answered);
@@ -33,13 +35,13 @@ public record ClusterView(
     public static ClusterView of(ClusterState state) {
         return new ClusterView(
                 state.settings(), state.suspended(), state.frozen(), state.coldStart(), state.epochs(),
-                state.answered(), state.attention(), state.storage(), state.plans());
+                state.answered(), state.attention(), state.storage(), state.plans(), state.rules());
     }
 
     /** The whole state, put together again from its entities. */
     public ClusterState with(Progress progress, Map<String, NodeState> nodes, Map<String, GuestState> guests) {
         return new ClusterState(
                 settings, progress.nextOffset(), suspended, frozen, coldStart, epochs, progress.decisions(),
-                answered, nodes, guests, attention, progress.clock(), storage, plans);
+                answered, nodes, guests, attention, progress.clock(), storage, plans, rules);
     }
 }

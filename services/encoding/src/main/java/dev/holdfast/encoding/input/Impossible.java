@@ -12,6 +12,7 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import java.time.Duration;
@@ -60,6 +61,7 @@ record Impossible(String field, String found, String reason) {
         return switch (body) {
             case NodeMessage message -> message.node();
             case ClusterSettings settings -> "cluster";
+            case RaiseRules _ -> RaiseRules.KEY;
             case OperatorCommand command -> command.request().target();
             case GuestReport report -> report.guest();
             case ReadinessReport report -> report.node();

@@ -9,6 +9,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.encoding.Codecs;
@@ -72,7 +73,7 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
-            case FenceCheck _, HostReport _ -> true;
+            case FenceCheck _, HostReport _, RaiseRules _ -> true;
             case ReplicaReport.DeletionReport _,
                     ReplicaReport.DiskSizes _,
                     ReplicaReport.MirrorReport _,

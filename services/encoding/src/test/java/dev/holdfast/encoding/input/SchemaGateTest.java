@@ -17,6 +17,8 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MeasuredGap;
@@ -46,6 +48,18 @@ class SchemaGateTest {
         Consumed journalled = new SchemaGate(OLDER).pass(record(new OperatorCommand.EnableAlerts(null)));
 
         assertThat(new InputReader(NEWEST).read(journalled).input().body()).isInstanceOf(Unreadable.class);
+    }
+
+    @Test
+    void theRulesAreNotRaisedBeforeTheirSchemasAreInForceAlsoInALaterReplay() {
+        RaiseRules raise = new RaiseRules(RulesVersion.V4, "ann");
+        Consumed early = record(TopicCatalogue.CLUSTER_SETTINGS, RaiseRules.KEY, raise);
+        InputReader replay = new InputReader(NEWEST);
+
+        assertThat(replay.read(new SchemaGate(OLDER).pass(early)).input().body())
+                .isInstanceOf(Unreadable.class);
+        assertThat(replay.read(new SchemaGate(NEWEST).pass(early)).input().body())
+                .isEqualTo(raise);
     }
 
     @Test

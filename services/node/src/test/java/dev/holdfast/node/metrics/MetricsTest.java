@@ -112,7 +112,7 @@ class MetricsTest {
     }
 
     private Map<String, Double> valuesUnder(Plans plans) {
-        node.cluster = Optional.of(new ClusterView(null, false, null, null, 0, List.of(), null, null, plans));
+        node.cluster = Optional.of(new ClusterView(null, false, null, null, 0, List.of(), null, null, plans, null));
         return node.values();
     }
 
@@ -158,7 +158,7 @@ class MetricsTest {
     }
 
     private static ClusterView view(boolean suspended) {
-        return new ClusterView(null, suspended, null, null, 0, List.of(), Attention.NONE, StorageState.NONE, null);
+        return new ClusterView(null, suspended, null, null, 0, List.of(), Attention.NONE, StorageState.NONE, null, null);
     }
 
     @Test

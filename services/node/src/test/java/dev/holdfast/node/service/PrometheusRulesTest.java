@@ -146,7 +146,7 @@ class PrometheusRulesTest {
             FenceLevel bmc = new FenceLevel("bmc", "fence_ipmilan", Map.of(), Map.of(), List.of(), Duration.ofSeconds(5));
             ClusterSettings settings = new ClusterSettings(1, "id", "topic", List.of("a", "b", "c"), Timing.FAST, Duration.ZERO, 3, "", "")
                     .nextWithFencing(new FencingSettings(null, Duration.ZERO, null, Map.of("a", List.of(bmc))), "", "");
-            node.cluster = Optional.of(new ClusterView(settings, false, null, null, 0, List.of(), Attention.NONE, StorageState.NONE, null));
+            node.cluster = Optional.of(new ClusterView(settings, false, null, null, 0, List.of(), Attention.NONE, StorageState.NONE, null, null));
             node.tally.silences().read(
                     new Heartbeat("a", "topic", new Incarnation(1, 1), "boot", 1, Map.of(), 0, -1, Duration.ZERO, Duration.ZERO,
                             Duration.ZERO, "process", 1, Map.of(), null),

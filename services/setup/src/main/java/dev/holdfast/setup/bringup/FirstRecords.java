@@ -3,6 +3,8 @@ package dev.holdfast.setup.bringup;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.encoding.RegisteredSchemas;
@@ -26,7 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
- * The part of init that needs brokers: topics, the schemas in force with the ids of the registry if there is one, and
+ * The part of init that needs brokers: topics, the schemas in force with the ids of the registry if there is one, the rules, and
  * version 1 of the settings, which names the heartbeat log by Kafka's own id. Can be repeated: what is there stays as it is.
  * Nodes begin only when all of it is there.
  */
@@ -80,6 +82,7 @@ final class FirstRecords {
                 progress.accept(registered.summary());
             }
             if (!hasSettings()) {
+                writeRules();
                 ClusterSettings settings = settings(topics.ids().get(TopicCatalogue.NODE_HEARTBEATS));
                 write(KEY, settings);
                 progress.accept(settings.summary());
@@ -90,6 +93,14 @@ final class FirstRecords {
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted while creating topics. Run './holdfast up' to continue");
+        }
+    }
+
+    /** Before the settings, so that every decision follows them. An older release may have begun this init, with its schemas. */
+    private void writeRules() throws ExecutionException, InterruptedException {
+        RaiseRules rules = new RaiseRules(RulesVersion.NEWEST, Host.userAndName());
+        if (access.codecs().of(TopicCatalogue.CLUSTER_SETTINGS).carriesAllOf(rules)) {
+            write(RaiseRules.KEY, rules);
         }
     }
 

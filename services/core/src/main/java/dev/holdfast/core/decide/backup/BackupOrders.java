@@ -4,11 +4,11 @@ import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRequest;
 import dev.holdfast.core.backup.Backups;
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.BackupObservation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -174,7 +174,7 @@ public final class BackupOrders {
             withdraw(guest(), reason);
         }
         BackupNodes.servedBy(turn.state(), chosen.get()).ifPresent(other -> withdraw(other, reason));
-        if (kind == BackupOrder.Kind.MAKE && Rules.areCurrent(turn.state())) {
+        if (kind == BackupOrder.Kind.MAKE && turn.state().hasRules(RulesVersion.V3)) {
             keepRhythm();
         }
         turn.decide(Rule.BACKUP, kind == BackupOrder.Kind.MAKE ? make(chosen.get()) : prove(chosen.get()));

@@ -58,7 +58,7 @@ final class StoppedBackup {
                 Rule.BACKUP,
                 new GuestEvent.ReplicateFinal(
                         guest.name(),
-                        Starts.newestEpochOn(writer, guest),
+                        Starts.newestEpochOn(turn.state(), writer, guest),
                         writer.name(),
                         writer.incarnation(),
                         target.name(),

@@ -2,7 +2,6 @@ package dev.holdfast.core.decide.fencing;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Silence;
@@ -20,6 +19,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
@@ -46,14 +46,14 @@ public final class Fencing implements Stage {
         switch (turn.input().body()) {
             case GuestReport.GuestStopped stopped -> {
                 confirmStart(turn, stopped);
-                boolean shutDown = stopped.shutDown() && !stopped.asked() && Rules.areCurrent(turn.state());
+                boolean shutDown = stopped.shutDown() && !stopped.asked() && turn.state().hasRules(RulesVersion.V3);
                 if (dischargeReported(turn, stopped, shutDown ? Ending.ASKED : endingOf(turn, stopped), stopped.summary()) && shutDown) {
                     afterShutdown(turn, turn.state().guests().get(stopped.guest()), stopped.node());
                 }
             }
             case GuestReport.StartFailed failed -> {
                 boolean discharged = dischargeReported(turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, failed.summary());
-                if (discharged && failed.unready() && Rules.areCurrent(turn.state())) {
+                if (discharged && failed.unready() && turn.state().hasRules(RulesVersion.V3)) {
                     ReadinessRules.passOver(turn, failed.guest(), failed.node());
                 }
             }

@@ -4,7 +4,6 @@ import static dev.holdfast.core.state.Liveness.FENCED;
 import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
@@ -20,6 +19,7 @@ import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.FenceObservation;
 import dev.holdfast.core.state.NodeState;
@@ -210,7 +210,7 @@ final class PowerCuts {
     /** In rounds, so that a stall of the log counts as nothing; and in time, as heartbeats with news come sooner than others. */
     private static boolean isSilentFor(ClusterState state, NodeState node, Duration patience) {
         ClusterSettings settings = state.settings();
-        if (Rules.areCurrent(state) && node.settingsVersion() != settings.version()) {
+        if (state.hasRules(RulesVersion.V3) && node.settingsVersion() != settings.version()) {
             // The rounds before the change may have been shorter than a beat is now.
             return false;
         }

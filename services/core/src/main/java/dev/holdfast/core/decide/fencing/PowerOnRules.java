@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.FenceEvent;
@@ -13,6 +12,7 @@ import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.fence.PowerOnOrder;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.FenceObservation;
 import dev.holdfast.core.state.Liveness;
@@ -114,7 +114,7 @@ final class PowerOnRules {
                 && !state.settings().fencing().powerOnAfter().isZero();
         if (owed) {
             want(turn, node, "order " + off.orders().getLast().number() + " may have left an outlet off");
-        } else if (node.liveness() == Liveness.STOPPED && off.leftOff() == null && Rules.areCurrent(state)) {
+        } else if (node.liveness() == Liveness.STOPPED && off.leftOff() == null && state.hasRules(RulesVersion.V3)) {
             turn.decide(
                     Rule.POWER_FENCING,
                     new FenceEvent.PowerLeftOff(

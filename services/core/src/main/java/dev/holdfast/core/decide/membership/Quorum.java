@@ -2,10 +2,13 @@ package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
+import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ColdStart;
 import dev.holdfast.core.state.Frozen;
@@ -23,6 +26,9 @@ public final class Quorum implements Stage {
         if (turn.input().body() instanceof ClusterSettings settings) {
             onSettings(turn, settings);
         }
+        if (turn.input().body() instanceof RaiseRules raise) {
+            onRules(turn, raise);
+        }
         if (turn.state().settings() == null) {
             return;
         }
@@ -36,6 +42,13 @@ public final class Quorum implements Stage {
         turn.decide(Rule.OPERATOR, refusal == null
                 ? new ClusterEvent.SettingsApplied(settings)
                 : new ClusterEvent.SettingsRefused(settings.version(), refusal));
+    }
+
+    /** The log states no version below 4, and none that is in force already. */
+    private static void onRules(Turn turn, RaiseRules raise) {
+        if (raise.version().isAtLeast(RulesVersion.V4) && !turn.state().hasRules(raise.version())) {
+            turn.decide(Rule.OPERATOR, new ClusterEvent.RulesRaised(raise.version(), StoredText.of(raise.who())));
+        }
     }
 
     private static void checkMajority(Turn turn) {

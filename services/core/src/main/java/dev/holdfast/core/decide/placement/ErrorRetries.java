@@ -1,10 +1,10 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Supervision;
@@ -22,7 +22,7 @@ final class ErrorRetries {
     static boolean take(Turn turn, GuestState guest, GuestPhase.Errored errored) {
         Supervision supervision = guest.supervised();
         Duration wait = guest.spec().restart().retryAfter(supervision.retries());
-        boolean mayRetry = Rules.areCurrent(turn.state())
+        boolean mayRetry = turn.state().hasRules(RulesVersion.V3)
                 && errored.stuck() == null
                 && guest.runners().isEmpty()
                 && guest.requested() == RequestedState.STARTED

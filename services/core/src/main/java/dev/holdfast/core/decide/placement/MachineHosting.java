@@ -1,7 +1,7 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -33,7 +33,7 @@ final class MachineHosting {
      */
     static boolean mayLoseItsRoom(ClusterState state, GuestState guest, String node) {
         MachineHost host = state.node(node).host();
-        if (!Rules.areCurrent(state) || guest.spec().machine() == null || host == null) {
+        if (!state.hasRules(RulesVersion.V3) || guest.spec().machine() == null || host == null) {
             return false;
         }
         long leaving = state.guests().values().stream()

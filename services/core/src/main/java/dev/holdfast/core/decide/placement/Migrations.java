@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class Migrations {
     private Migrations() {}
 
-    /** A run that has said anything of a mirror can have one. Older releases say nothing, so their journals replay the same. */
+    /** A run that has said anything of a mirror can have one. One that 0.2 or 0.1 started cannot, whichever rules are in force. */
     static boolean isPossible(GuestState guest, Runner runner) {
         return !guest.move().cold() && guest.mirror() != null && guest.mirror().epoch() == runner.epoch();
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
@@ -9,6 +8,7 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.readiness.NodeChecks;
@@ -103,7 +103,7 @@ public final class ReadinessRules {
         if (writer == null
                 || own == null
                 || guest.lossAccepted()
-                || !Rules.areCurrent(state)
+                || !state.hasRules(RulesVersion.V3)
                 || hasItsWriter(state, guest)) {
             return false;
         }

@@ -112,7 +112,7 @@ public final class SnapshotRules {
                 Rule.OPERATOR,
                 new GuestEvent.ReplicateFinal(
                         guest.name(),
-                        Starts.newestEpochOn(writer, guest),
+                        Starts.newestEpochOn(turn.state(), writer, guest),
                         writer.name(),
                         writer.incarnation(),
                         target.get().name(),

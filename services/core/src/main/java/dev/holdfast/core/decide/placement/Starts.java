@@ -7,6 +7,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -219,7 +220,7 @@ public final class Starts {
         boolean needsNewEpoch = guest.handFailures() > 0 && guest.liveCopies().contains(target)
                 && !(guest.spec().namedGuests().isEmpty() && turn.state().guestsNaming(guest.name()).isEmpty());
         turn.decide(Rule.PLACEMENT, new GuestEvent.ReplicateFinal(
-                guest.name(), needsNewEpoch ? turn.state().epochs() + 1 : newestEpochOn(writer, guest), writer.name(), writer.incarnation(), target,
+                guest.name(), needsNewEpoch ? turn.state().epochs() + 1 : newestEpochOn(turn.state(), writer, guest), writer.name(), writer.incarnation(), target,
                 turn.state().node(target).incarnation()));
         return true;
     }
@@ -227,10 +228,10 @@ public final class Starts {
     /**
      * The node takes the last snapshot under the newest epoch it was told to start, be it that nothing ran under it: an
      * order under an older one could come from before that start. An earlier incarnation may have taken a snapshot under such an
-     * epoch, and the next one must not be numbered below it. Older releases did not count those.
+     * epoch, and the next one must not be numbered below it. Release 0.3 counted those once the node had reported its readiness.
      */
-    public static long newestEpochOn(NodeState writer, GuestState guest) {
-        boolean ofAllIncarnations = writer.readiness() != null;
+    public static long newestEpochOn(ClusterState state, NodeState writer, GuestState guest) {
+        boolean ofAllIncarnations = state.hasRules(RulesVersion.V4) || writer.readiness() != null;
         Snapshot last = guest.finalSnapshot();
         long taken = ofAllIncarnations && last != null && last.owner().equals(writer.name()) ? last.epoch() : 0;
         return guest.discharged().stream()

@@ -2,13 +2,13 @@ package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.Rules;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Corrections;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class PlanRules {
     private PlanRules() {}
 
     public static Answer answer(Turn turn, OperatorCommand command, OperatorCommand.PlanRequest request) {
-        if (!Rules.areCurrent(turn.state())) {
+        if (!turn.state().hasRules(RulesVersion.V3)) {
             return Answer.no("the nodes have not reported yet; ask again in a moment");
         }
         String who = StoredText.of(command.who());

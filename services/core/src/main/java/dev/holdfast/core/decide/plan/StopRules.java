@@ -135,7 +135,7 @@ final class StopRules {
                     Rule.OPERATOR,
                     new GuestEvent.ReplicateFinal(
                             guest.name(),
-                            Starts.newestEpochOn(writer, guest),
+                            Starts.newestEpochOn(turn.state(), writer, guest),
                             writer.name(),
                             writer.incarnation(),
                             target,

@@ -14,6 +14,8 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.GuestPhase;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,17 @@ class ErrorRetriesTest {
         cluster.orders.stopFailed("db");
 
         assertStaysInError(cluster);
+    }
+
+    @Test
+    void theVersionOnTheLogAloneBringsRetriesInForce() {
+        Cluster upgraded = Cluster.withDbOnA();
+        crashUntilInError(upgraded);
+
+        upgraded.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        NodeReports.passes(upgraded, 65);
+
+        assertThat(upgraded.events(SupervisionEvent.ErrorRetried.class)).hasSize(1);
     }
 
     @Test
