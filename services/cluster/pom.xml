@@ -25,6 +25,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- Puts the version into version.txt. -->
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- The node's tests use these keys too. -->

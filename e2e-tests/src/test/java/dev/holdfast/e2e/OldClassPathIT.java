@@ -2,10 +2,17 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.release.VersionFile;
+import dev.holdfast.cluster.release.VersionReport;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.JavaProgram;
+import dev.holdfast.node.NodeMain;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,12 +55,35 @@ class OldClassPathIT {
     }
 
     @Test
+    void theNodeRefusesTheFolderOfALaterRelease() throws IOException {
+        NodeFolder node = LocalCluster.create(folder.resolve("data"), Blueprint.of(3, "fast"))
+                .node("a")
+                .folder();
+        Version later = Version.parse("99.0.0");
+        new VersionFile(node).write(new VersionReport(later, later, "", List.of()));
+
+        Command.Result refused =
+                run("dev.holdfast.node.NodeMain", node.nodeYaml().toString());
+
+        assertThat(refused.output()).contains("node cannot start: it last ran Holdfast 99.0.0");
+        assertThat(refused.status()).isEqualTo(NodeMain.EXIT_CONFIG);
+    }
+
+    @Test
     void theGuardRunsUntilItsInputEnds() throws IOException {
         Command.Result guard =
                 run("dev.holdfast.guard.GuardMain", "--name", "a", "--machine", "old", "--run", folder.toString());
 
         assertThat(guard.output()).contains("guarding a");
         assertThat(guard.status()).as(guard.output()).isZero();
+    }
+
+    @Test
+    void everyJarOfOursHasTheNameThatEarlierReleasesGaveIt() {
+        assertThat(Distribution.LIBRARIES.toFile().list())
+                .filteredOn(name -> name.startsWith("holdfast-") || name.startsWith("confluent-client-"))
+                .isNotEmpty()
+                .allMatch(name -> name.endsWith("-0.1.0-SNAPSHOT.jar"));
     }
 
     private Command.Result run(String... mainAndArguments) throws IOException {

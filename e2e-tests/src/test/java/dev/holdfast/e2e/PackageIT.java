@@ -2,6 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.release.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ class PackageIT {
     private static final Path WITH_RUNTIME = PACKAGE.resolveSibling("holdfast_amd64.deb");
     private static final Path LABORATORY = PACKAGE.resolveSibling("holdfast-lab.deb");
     private static final String DATA = "/var/lib/holdfast/try";
+    /** The version of the packages of 0.1, 0.2 and 0.3. */
+    private static final String UNNUMBERED = "0.1.0~SNAPSHOT";
 
     private String container;
 
@@ -43,7 +46,10 @@ class PackageIT {
         assertThat(Files.size(PACKAGE)).isLessThan(90_000_000);
         in("dpkg", "-i", "--force-depends", "/tmp/holdfast.deb");
         assertThat(in("dpkg", "-s", "holdfast")).contains("Status: install ok", "Architecture: all").doesNotContainPattern("Recommends:.*zfs");
-        assertThat(in("holdfast", "--version")).isNotBlank();
+        assertThat(in("holdfast", "--version")).startsWith("holdfast " + Releases.CURRENT + "\n");
+        String version = in("dpkg-query", "-W", "-f", "${Version}", "holdfast");
+        assertThat(version).isEqualTo(Releases.CURRENT.toString());
+        in("dpkg", "--compare-versions", version, "gt", UNNUMBERED);
         assertThat(in("cat", "/lib/systemd/system/holdfast@.service")).contains("ExecStart=/usr/bin/holdfast node run");
 
         in("rm", "-r", "/opt/java");

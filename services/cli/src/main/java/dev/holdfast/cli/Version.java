@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.cluster.release.Releases;
 import picocli.CommandLine.IVersionProvider;
 
 /** What {@code --version} says. */
@@ -7,9 +8,8 @@ final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String version = Holdfast.class.getPackage().getImplementationVersion();
         return new String[] {
-            "holdfast " + (version == null ? "(not packaged)" : version),
+            "holdfast " + Releases.CURRENT,
             "Java " + Runtime.version() + " (" + System.getProperty("java.home") + ")",
         };
     }

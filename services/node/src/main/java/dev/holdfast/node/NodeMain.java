@@ -8,6 +8,7 @@ import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
+import dev.holdfast.cluster.release.UpgradeCheck;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -79,6 +80,8 @@ public final class NodeMain {
         runOrEnd(() -> {
             NodeConfig config = ConfigFile.readNode(file);
             NodeFolder folder = new NodeFolder(file.getParent());
+            // A supervisor of another release may have started this process.
+            UpgradeCheck.refusal(config.cluster(), folder, config.peers()).ifPresent(why -> end(EXIT_CONFIG, CANNOT_START + why));
             if (config.cluster().reach() instanceof Addresses) {
                 followAddresses(config, folder);
             }

@@ -1,5 +1,7 @@
 package dev.holdfast.cluster.config;
 
+import java.util.List;
+
 /**
  * Everything one node process needs to know before it can read the log: its cluster and its own name.
  *
@@ -26,6 +28,11 @@ public record NodeConfig(ClusterConfig cluster, String node, ReplicationConfig r
     /** The same node in its cluster as it is now. */
     public NodeConfig in(ClusterConfig now) {
         return new NodeConfig(now, node, replication);
+    }
+
+    /** The other nodes of its cluster. */
+    public List<String> peers() {
+        return cluster.nodes().stream().filter(other -> !other.equals(node)).toList();
     }
 
     /** Whether it has a broker and a vote. */

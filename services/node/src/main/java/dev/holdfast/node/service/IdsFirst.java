@@ -4,6 +4,7 @@ import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.SchemaIds;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ public final class IdsFirst implements AutoCloseable {
 
     private final SchemaIds ids;
     private final Supplier<Optional<RegisteredSchemas>> log;
+    private final Consumer<RegisteredSchemas> inForce;
     private Thread waiting;
     private volatile String said = "the log has not been read yet";
 
@@ -29,8 +31,14 @@ public final class IdsFirst implements AutoCloseable {
      * @param log reads which schemas are in force, as it stands on the log; may throw while the log does not answer
      */
     IdsFirst(SchemaIds ids, Supplier<Optional<RegisteredSchemas>> log) {
+        this(ids, log, _ -> { });
+    }
+
+    /** @param inForce told whenever other schemas are in force than before; must not block */
+    IdsFirst(SchemaIds ids, Supplier<Optional<RegisteredSchemas>> log, Consumer<RegisteredSchemas> inForce) {
         this.ids = ids;
         this.log = log;
+        this.inForce = inForce;
     }
 
     /** Returns at once; the services are started by another thread if the ids are not known yet. For one call. */
@@ -67,7 +75,7 @@ public final class IdsFirst implements AutoCloseable {
         try {
             Optional<RegisteredSchemas> registered = log.get();
             registered.ifPresentOrElse(ids::learn, () -> say("none are on the log yet; './holdfast up' writes them"));
-            registered.filter(known -> ids.areKnown()).ifPresent(known -> LOG.info("{}", known.summary()));
+            registered.filter(known -> ids.areKnown()).ifPresent(this::announce);
         } catch (IllegalArgumentException unusable) {
             say(unusable.getMessage());
         } catch (TimeoutException noAnswer) {
@@ -82,11 +90,16 @@ public final class IdsFirst implements AutoCloseable {
     void follow(RegisteredSchemas registered) {
         try {
             if (ids.learn(registered)) {
-                LOG.info("{}", registered.summary());
+                announce(registered);
             }
         } catch (IllegalArgumentException unusable) {
             LOG.error("{}", unusable.getMessage());
         }
+    }
+
+    private void announce(RegisteredSchemas registered) {
+        LOG.info("{}", registered.summary());
+        inForce.accept(registered);
     }
 
     /** The same reason is said once, however often it is met. */

@@ -7,6 +7,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.cluster.node.DecisionWatch;
+import dev.holdfast.cluster.release.VersionFile;
 import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.event.Decision;
@@ -80,11 +81,16 @@ final class NodeBeans {
         return SchemaIds.awaited(schemas);
     }
 
+    @Singleton
+    OwnVersion ownVersion(NodeConfig config, NodeFolder folder) {
+        return new OwnVersion(config.cluster().clusterId(), new VersionFile(folder));
+    }
+
     @Bean(preDestroy = "close")
     @Singleton
-    IdsFirst idsFirst(SchemaCatalogue schemas, SchemaIds ids, KafkaClients clients, RecordDecoder decoder) {
+    IdsFirst idsFirst(SchemaCatalogue schemas, SchemaIds ids, KafkaClients clients, RecordDecoder decoder, OwnVersion version) {
         ClusterLog log = new ClusterLog(clients, decoder);
-        return new IdsFirst(ids, () -> log.schemasInForce(schemas));
+        return new IdsFirst(ids, () -> log.schemasInForce(schemas), version::note);
     }
 
     @Singleton

@@ -122,6 +122,7 @@ public final class ForegroundNode {
         if (node.isOn()) {
             throw Failure.failed("node " + config.node() + " in " + folder.root() + " is already running");
         }
+        node.checkUpgrade(config.cluster(), config.peers());
         // Held to the end: a second one, in another container too, must not even look at what this one runs.
         try (ClusterLock _ = ClusterLock.ofFolder(folder.root())) {
             new HostBinding(folder).hold();

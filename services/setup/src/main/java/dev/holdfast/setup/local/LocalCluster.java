@@ -162,8 +162,10 @@ public final class LocalCluster {
      *
      * @param failed told of each node that cannot be started, and why; the others are
      * @return names of the nodes that were off
+     * @throws Failure if this release cannot take over one of them; then nothing is started
      */
     public List<String> start(BiConsumer<String, Failure> failed) {
+        checkUpgrade(nodes());
         startLinks();
         List<String> started = new ArrayList<>();
         for (String node : config().nodes()) {
@@ -203,8 +205,15 @@ public final class LocalCluster {
      */
     public boolean startNode(String name) {
         LocalNode node = node(name);
+        checkUpgrade(List.of(node));
         startLinks();
         return switchOn(node.name());
+    }
+
+    /** The address of a node that is off may be another cluster's by now, so only those that are on are asked. */
+    private void checkUpgrade(List<LocalNode> wanted) {
+        List<String> on = nodes().stream().filter(LocalNode::isOn).map(LocalNode::name).toList();
+        wanted.stream().filter(node -> !on.contains(node.name())).forEach(node -> node.checkUpgrade(config(), on));
     }
 
     private synchronized boolean switchOn(String name) {

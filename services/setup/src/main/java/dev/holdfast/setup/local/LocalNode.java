@@ -1,6 +1,8 @@
 package dev.holdfast.setup.local;
 
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.release.UpgradeCheck;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -61,6 +63,18 @@ public final class LocalNode {
                     .map(NodeProcess::identity)
                     .findFirst();
         }
+    }
+
+    /**
+     * To be called before anything in its folder changes.
+     *
+     * @param peers the other nodes that may be running
+     * @throws Failure if this release cannot take it over
+     */
+    void checkUpgrade(ClusterConfig config, List<String> peers) {
+        UpgradeCheck.refusal(config, folder, peers).ifPresent(why -> {
+            throw Failure.failed("node " + name + " cannot be started: " + why + ". Nothing was changed");
+        });
     }
 
     /**
