@@ -9,6 +9,9 @@
   @endif
 </dd>
 <dt>guests</dt><dd>${row.guests() == 0 ? "none" : String.valueOf(row.guests())}</dd>
+@if(row.version() != null)
+<dt>version</dt><dd>${row.version()}</dd>
+@endif
 @if(row.pool() != null)
 <dt>pool used</dt>
 <dd><svg class="meter" aria-hidden="true"><rect class="rail" width="100%" height="100%" rx="3"/>

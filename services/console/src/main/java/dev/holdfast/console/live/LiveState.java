@@ -4,6 +4,7 @@ import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.overview.Overview;
+import dev.holdfast.view.overview.Versions;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.LastOutages.Outage;
 import java.time.Duration;
@@ -28,6 +29,9 @@ final class LiveState implements Readings {
     /** The first state waits so long for a fresh heartbeat and for what nodes report, so that it starts out right. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(3);
 
+    /** Nodes are asked every few seconds. An older answer may be of a process that has ended. */
+    private static final Duration VERSIONS_HOLD = Duration.ofSeconds(10);
+
     private final LongSupplier nanos;
     private final InstantSource wall;
     private final HeartbeatWatch watch = new HeartbeatWatch();
@@ -39,6 +43,10 @@ final class LiveState implements Readings {
     private volatile List<Finding> reported;
 
     private volatile Map<String, Outage> measured = Map.of();
+
+    private volatile Asked asked = new Asked(Versions.UNKNOWN, 0);
+
+    private record Asked(Versions versions, long at) {}
 
     /**
      * @param firstAt when the log was read to its end for the first time
@@ -113,6 +121,10 @@ final class LiveState implements Readings {
         reported = List.copyOf(findings);
     }
 
+    void report(Versions versions) {
+        asked = new Asked(versions, nanos.getAsLong());
+    }
+
     /** Outages with how long each guest was silent. */
     void measure(Map<String, Outage> outages) {
         measured = Map.copyOf(outages);
@@ -122,6 +134,7 @@ final class LiveState implements Readings {
     public Reading now() {
         Known last = known;
         List<Finding> findings = reported;
+        Asked answers = asked;
         String problem = fault;
         long now = nanos.getAsLong();
         Instant at = wall.instant();
@@ -140,7 +153,8 @@ final class LiveState implements Readings {
                 read.undecided(),
                 outages(read),
                 read.recent().failures(),
-                findings == null ? List.of() : findings);
+                findings == null ? List.of() : findings,
+                now - answers.at() < VERSIONS_HOLD.toNanos() ? answers.versions() : Versions.UNKNOWN);
         return new Reading(
                 at, overview, read.recent().events(), problem.isEmpty() && isSilent ? SILENT : problem, last.secrets());
     }

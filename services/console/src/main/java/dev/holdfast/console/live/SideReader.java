@@ -6,6 +6,7 @@ import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.view.overview.Versions;
 import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.ClusterAccess;
@@ -54,9 +55,14 @@ final class SideReader implements Runnable {
 
     private void round(LogFold.Snapshot snapshot) throws InterruptedException {
         try {
-            List<Finding> findings = askNodes(withAddedNodes(snapshot.state().settings()));
+            ClusterConfig config = withAddedNodes(snapshot.state().settings());
+            CompletableFuture<Versions> asked =
+                    CompletableFuture.supplyAsync(() -> Versions.ask(config), Thread::startVirtualThread);
+            List<Finding> findings = askNodes(config);
+            Versions versions = asked.join();
             // Older releases name no cluster. So answers count only if this one was at its addresses before and after.
             if (awaitHeartbeat()) {
+                state.report(versions);
                 state.report(findings);
             }
             measure(snapshot.recent());

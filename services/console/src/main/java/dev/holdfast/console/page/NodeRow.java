@@ -19,9 +19,17 @@ import java.util.stream.Stream;
  * @param heartbeat age of its newest one; null if that is not known
  * @param guests how many are bound to it
  * @param pool null if it has none, or its use is not known
+ * @param version null if the node has not just reported one
  */
 public record NodeRow(
-        String name, State state, boolean live, String notes, Duration heartbeat, long guests, PoolHealth pool) {
+        String name,
+        State state,
+        boolean live,
+        String notes,
+        Duration heartbeat,
+        long guests,
+        PoolHealth pool,
+        String version) {
 
     static NodeRow of(NodeState node, Situation situation) {
         Overview overview = situation.overview();
@@ -45,7 +53,8 @@ public record NodeRow(
                 overview.guests().stream()
                         .filter(guest -> node.name().equals(GuestPlace.of(guest).node()))
                         .count(),
-                pool == null || pool.sizeBytes() == 0 ? null : pool);
+                pool == null || pool.sizeBytes() == 0 ? null : pool,
+                overview.versions().of(node.name()));
     }
 
     private static State state(NodeState node) {

@@ -12,11 +12,13 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -107,6 +109,11 @@ public final class Situation {
     /** Since the newest heartbeat; null if that is not known. */
     public Duration logAge() {
         return isRead() ? reading.overview().age() : null;
+    }
+
+    /** Empty unless nodes run different versions now. */
+    public Optional<Notice> versionNotice() {
+        return overview.versions().notice();
     }
 
     /** What an empty list says: that text, unless nothing has been read. */

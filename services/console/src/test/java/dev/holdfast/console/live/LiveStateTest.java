@@ -26,8 +26,10 @@ import dev.holdfast.simulator.scenario.Action;
 import dev.holdfast.simulator.scenario.Guests;
 import dev.holdfast.simulator.scenario.ScriptedRun;
 import dev.holdfast.simulator.scenario.Setting;
+import dev.holdfast.view.overview.Versions;
 import dev.holdfast.view.read.LastOutages.Outage;
 import dev.holdfast.view.read.Occurrence;
+import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +96,17 @@ class LiveStateTest {
 
         live.report(List.of(new Finding(Finding.Area.DISK, "a", true, "Node a: the disk hangs", "")));
         assertThat(live.now().overview().health().headline()).isEqualTo("NOT WELL: Node a: the disk hangs.");
+    }
+
+    @Test
+    void versionsAreForgottenWhenNobodyAsksTheNodesAgain() {
+        follow();
+        live.report(new Versions(Map.of("a", Version.parse("0.3"))));
+        assertThat(live.now().overview().versions().of("a")).isEqualTo("0.3");
+
+        time = time.plusSeconds(10);
+        beats(4);
+        assertThat(live.now().overview().versions().of("a")).isNull();
     }
 
     @Test

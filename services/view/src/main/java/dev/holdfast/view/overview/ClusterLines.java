@@ -4,6 +4,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Span;
 import java.util.ArrayList;
@@ -37,6 +38,8 @@ public final class ClusterLines {
                         + (health.isCurrent() ? "" : "were ") + "live, profile "
                         + settings.timing().profile() + " (" + fencing(state) + "), settings v" + settings.version()
                         + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions"));
+        overview.versions().sharedBy(overview.nodes().stream().map(NodeState::name).toList())
+                .ifPresent(version -> lines.add("All nodes run Holdfast " + version + "."));
         return lines;
     }
 

@@ -16,10 +16,10 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The present overview with what the nodes say of their disks and certificates, and their notices. */
+/** The present overview with what the nodes say of their disks, certificates and versions, and their notices. */
 public record ClusterStatus(Overview overview, List<Notice> notices) {
 
-    /** @param isShort leave out the outages and the notices */
+    /** @param isShort leave out the outages, the versions and the notices */
     public static ClusterStatus read(ClusterConfig config, Supplier<ClusterAccess> connect, boolean isShort) {
         // Meanwhile: a machine that is off is waited for.
         FutureTask<List<SlowDisk>> disks = new FutureTask<>(() -> SlowDisks.of(config));
@@ -29,11 +29,16 @@ public record ClusterStatus(Overview overview, List<Notice> notices) {
         CompletableFuture<List<Finding>> certificates = CompletableFuture.supplyAsync(
                 () -> AccessReports.findings(AccessReports.of(config, config.nodes()), Instant.now()),
                 Thread::startVirtualThread);
+        CompletableFuture<Versions> versions = CompletableFuture.supplyAsync(
+                () -> isShort ? Versions.UNKNOWN : Versions.ask(config), Thread::startVirtualThread);
         try (ClusterAccess access = connect.get()) {
             Overview overview = OverviewReader.read(access, !isShort);
             List<Finding> reported = Stream.concat(found(disks).stream(), certificates.join().stream())
                     .toList();
-            return new ClusterStatus(overview.reporting(reported), notices.join());
+            return new ClusterStatus(
+                    overview.reporting(reported).with(versions.join()),
+                    Stream.concat(notices.join().stream(), versions.join().notice().stream())
+                            .toList());
         }
     }
 

@@ -31,10 +31,18 @@ import java.util.Optional;
  * @param lastOutages per guest its last outage, as far as it is among the newest events
  * @param lastFailures per guest that does not answer why it failed last, as far as that is among them
  * @param reported what nodes say themselves, as that a disk hangs
+ * @param versions as the nodes report them now
  */
 public record Overview(
         ClusterState state, LastBeats beats, Duration age, Duration undecided, Map<String, Outage> lastOutages,
-        Map<String, Failure> lastFailures, List<Finding> reported) {
+        Map<String, Failure> lastFailures, List<Finding> reported, Versions versions) {
+
+    /** Without versions. */
+    public Overview(
+            ClusterState state, LastBeats beats, Duration age, Duration undecided, Map<String, Outage> lastOutages,
+            Map<String, Failure> lastFailures, List<Finding> reported) {
+        this(state, beats, age, undecided, lastOutages, lastFailures, reported, Versions.UNKNOWN);
+    }
 
     /** As it was at the moment of the newest of these heartbeats. */
     public Overview(ClusterState state, LastBeats beats, Map<String, Outage> lastOutages) {
@@ -42,10 +50,14 @@ public record Overview(
     }
 
     public Overview reporting(List<Finding> found) {
-        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found);
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found, versions);
     }
 
-    /** As it was when the newest heartbeat had just arrived: what can still be said of data that is old. */
+    public Overview with(Versions asked) {
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, reported, asked);
+    }
+
+    /** As it was when the newest heartbeat had just arrived: what can still be said of data that is old. It has no versions. */
     public Overview asLastRead() {
         return new Overview(state, beats, Duration.ZERO, Duration.ZERO, lastOutages, lastFailures, reported);
     }

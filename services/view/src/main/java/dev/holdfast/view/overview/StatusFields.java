@@ -23,7 +23,8 @@ public final class StatusFields {
                 .and(
                         "nodes",
                         overview.nodes().stream()
-                                .map(node -> NodeLines.fields(overview, node))
+                                .map(node -> NodeLines.fields(overview, node)
+                                        .and("version", overview.versions().of(node.name())))
                                 .toList())
                 .and("guests", guests));
     }
