@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * What a released version stored opens whole. In each folder a web server was declared, its node lost power, the other nodes took
- * over, and the cluster was stopped in order. PullThePlugIT goes on with that of the first release, commit 0de7403.
+ * over, and the cluster was stopped in order. PullThePlugIT goes on with that of 0.1, commit 0de7403.
  */
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -44,9 +45,37 @@ class StoredDataIT {
     private static final int PORT = 8080;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /** StoredJournalTest says what else has happened in it. The files that name its alerts' receiver and its target are left out. */
+    /** Of 0.3. StoredJournalTest says what else has happened in it. */
     @Test
     @Order(1)
+    void aClusterOfTheThirdReleaseHasItsDataAndRulesAndReplaysBeforeAndAfterItsUpgrade() throws Exception {
+        Path folder = Files.createDirectories(Path.of("target", "e2e", "third-" + System.nanoTime()).toAbsolutePath());
+        unpack("50a56ebb", folder);
+        try (TestCluster cluster = TestCluster.onData(folder.resolve("data"), GUEST)) {
+            cluster.keepFromOthers();
+            assertThat(cluster.served(PORT, "/kept.txt")).isEqualTo("written by release 0.3\n");
+            assertThat(cluster.holdfast(ExitCode.OK, "guest", "snapshots", GUEST)).contains("before-upgrade");
+            cluster.await("indexer runs with files, and reports elsewhere", PATIENCE, () -> nodeOf(cluster, GUEST)
+                    .filter(node -> nodeOf(cluster, "indexer").filter(node::equals).isPresent())
+                    .filter(node -> nodeOf(cluster, "reports").filter(other -> !other.equals(node)).isPresent())
+                    .isPresent());
+            cluster.proveSafety();
+
+            assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
+            cluster.await("the rules of this release apply", PATIENCE,
+                    () -> cluster.state().filter(state -> state.hasRules(RulesVersion.NEWEST)).isPresent());
+            cluster.proveSafety();
+        }
+    }
+
+    private static Optional<String> nodeOf(TestCluster cluster, String guest) {
+        return cluster.state()
+                .map(state -> state.guests().get(guest).phase() instanceof GuestPhase.Running running ? running.runner().node() : null);
+    }
+
+    /** Of 0.2. StoredJournalTest says what else has happened in it. The files that name its alerts' receiver and its target are left out. */
+    @Test
+    @Tag("release")
     void aClusterOfTheSecondReleaseHasItsDataAndReplaysBeforeAndAfterItsUpgrade() throws Exception {
         Path folder = Files.createDirectories(Path.of("target", "e2e", "second-" + System.nanoTime()).toAbsolutePath());
         unpack("bda7e458", folder);

@@ -8,22 +8,32 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A journal that the release of commit bda7e458 exported. Alerts were on. One guest crashed until it was in error, one never
- * answered its probe, one lacked its account, and the start of a virtual machine was refused again and again. A web server was
- * backed up and failed over, a node was in maintenance, and the cluster had a cold start.
+ * The journals of the clusters that StoredDataIT opens. In each, a web server failed over.
  *
- * <p>If this fails, a rule has changed for inputs that an older release wrote: put the change behind {@code Rules.areCurrent}.
+ * <ul>
+ *   <li>0.1, commit 0de7403: nothing else happened.
+ *   <li>0.2, commit bda7e458: alerts were on. One guest crashed until it was in error, one never answered its probe, one lacked its
+ *       account, and the start of a virtual machine was refused again and again. The web server was backed up, a node was in
+ *       maintenance, and the cluster had a cold start.
+ *   <li>0.3, commit 50a56ebb: one guest started after the web server and followed it, and one kept apart from it. A named snapshot
+ *       was taken, a rule and a command were refused, and the cluster was disarmed and armed.
+ * </ul>
+ *
+ * <p>If this fails, a rule has changed for inputs that an older release wrote: put the change behind a {@link RulesVersion}.
  */
 class StoredJournalTest {
 
-    @Test
-    void aJournalOfTheSecondReleaseReplaysWithoutAMismatch(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"0de7403, 42, V2", "bda7e458, 190, V2", "50a56ebb, 68, V3"})
+    void aJournalOfAnEarlierReleaseReplaysWithoutAMismatch(
+            String commit, long decisions, RulesVersion rules, @TempDir Path folder) throws IOException {
         Path file = folder.resolve("stored.journal");
-        try (InputStream stored = getClass().getResourceAsStream("/cluster-of-bda7e458.journal")) {
+        try (InputStream stored = getClass().getResourceAsStream("/cluster-of-" + commit + ".journal")) {
             Files.copy(stored, file);
         }
         try (JournalFile journal = JournalFile.open(file)) {
@@ -31,7 +41,8 @@ class StoredJournalTest {
 
             assertThat(result.firstMismatch().map(Mismatch::sentence)).isEmpty();
             assertThat(result.faults()).isEmpty();
-            assertThat(result.decisions()).isEqualTo(190);
+            assertThat(result.decisions()).isEqualTo(decisions);
+            assertThat(result.rules()).isEqualTo(rules);
         }
     }
 }
