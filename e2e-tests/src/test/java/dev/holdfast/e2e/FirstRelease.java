@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The first release, commit 0de7403, built from this repository's history: once, in the folder of what is built here. */
+/** An older release, built from this repository's history by {@code infra/ci/old-release}, which keeps the build. */
 final class FirstRelease {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -17,21 +17,28 @@ final class FirstRelease {
         this.home = home;
     }
 
-    /** The release after it, commit bda7e458. {@code -Dholdfast.second=FOLDER} names a checkout of it that is built. */
+    /** Release 0.1. */
+    static FirstRelease built() throws IOException, InterruptedException {
+        return built("0de7403");
+    }
+
+    /** Release 0.2. {@code -Dholdfast.second=FOLDER} names a checkout of it that is built. */
     static FirstRelease second() throws IOException, InterruptedException {
         String built = System.getProperty("holdfast.second");
         return built == null ? built("bda7e458") : new FirstRelease(Path.of(built));
     }
 
-    /** Builds it as its users do, by its launcher, where that was not done before. */
-    static FirstRelease built() throws IOException, InterruptedException {
-        return built("0de7403");
+    /** Release 0.3. */
+    static FirstRelease third() throws IOException, InterruptedException {
+        return built("50a56ebb");
     }
 
     private static FirstRelease built(String commit) throws IOException, InterruptedException {
         boolean offline = "offline=true".equals(System.getProperty("maven.mode"));
-        Command.run(ExitCode.OK, ROOT, List.of("env", "MAVEN_OFFLINE=" + offline, "infra/ci/old-release", commit));
-        return new FirstRelease(Path.of("target", "release-" + commit).toAbsolutePath());
+        String said = Command.run(ExitCode.OK, ROOT, List.of("env", "MAVEN_OFFLINE=" + offline, "infra/ci/old-release", commit));
+        // Maven may leave a terminal's control codes before the folder.
+        String last = said.lines().toList().getLast();
+        return new FirstRelease(Path.of(last.substring(last.indexOf('/'))));
     }
 
     /** Its command line; returns all that it wrote. */

@@ -2,8 +2,15 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.release.Releases;
+import dev.holdfast.cluster.release.VersionFile;
 import dev.holdfast.core.event.ClusterEvent.RecordRefused;
+import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.schemas.SchemaCatalogue;
+import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A running cluster of an older release goes over to this one node by node, and its guest's data goes from each release to the
- * other. With the first release, commit 0de7403, also by copies when a node of this release loses its power.
+ * other. With 0.1 also by copies when a node of this release loses its power.
  */
 @Order(101)
 @Tag("long")
@@ -44,12 +53,96 @@ class FirstReleaseUpgradeIT {
             replication: {interval: 5s}
             """;
 
+    static {
+        // The machine's disk is made from the sources.
+        System.setProperty("holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
+    }
+
     private final List<String> written = new ArrayList<>();
     private TestCluster cluster;
 
-    /** From commit bda7e458. */
+    /** From 0.3. The machine gets a mirror on this release, and then migrates to it. MirrorIT goes on with the nodes. */
     @Test
     void theLastReleaseIsUpgradedUnderLoadAndNobodyIsFencedAndNoRowIsLost() throws Exception {
+        DemoGuest machine = DemoGuest.ofKind("vm").orElseThrow().synchronous().named("upgraded");
+        Assumptions.assumeTrue(machine.missing().isEmpty(), () -> machine.missing().orElse("") + "; infra/ci/prepare installs it");
+        FirstRelease old = FirstRelease.third();
+        Path data = Files.createDirectories(Path.of("target", "e2e", "last-" + System.nanoTime()).toAbsolutePath()).resolve("data");
+        SharedMachines.end();
+        old.holdfast(ExitCode.OK, data, "up", "--profile", "fast");
+        SharedMachines.on(data, data.resolveSibling("evidence"));
+        try (TestCluster all = TestCluster.with(machine, Duration.ofSeconds(3))) {
+            cluster = all;
+            cluster.keepFromOthers();
+            Runnable witness = machine.witness(cluster.machines().evidence());
+            try {
+                cluster.beginLoad(machine.load(cluster.machines().guestAddress(), "run"));
+                upgradeUnderTheMachine();
+            } finally {
+                witness.run();
+            }
+            expectNoHarm();
+            cluster.upgraded();
+        }
+    }
+
+    private void upgradeUnderTheMachine() {
+        String owner = cluster.owner();
+        String mirror = awaitMirror();
+        String spare = cluster.machines().config().nodes().stream()
+                .filter(node -> !node.equals(owner) && !node.equals(mirror))
+                .findFirst()
+                .orElseThrow();
+
+        restartBesideTheGuest(spare);
+        awaitStatus("nodes run different versions: " + Releases.CURRENT + " on " + spare + "; 0.3 on "
+                + String.join(", ", Stream.of(owner, mirror).sorted().toList()));
+        assertThat(cluster.json(ExitCode.OK, "status").getFirst().get("nodes").findValuesAsText("version"))
+                .containsExactlyInAnyOrder(Releases.CURRENT.toString(), "0.3", "0.3");
+        assertThat(cluster.holdfast(ExitCode.FAILED, "schemas", "register")).contains("Nothing was written");
+
+        restartBesideTheGuest(mirror);
+        awaitMirror();
+        // The last node hands its guest over when it is stopped.
+        restart(owner);
+        assertThat(cluster.events(RunnerDischarged.class)).anyMatch(event -> event.summary().contains("it migrated live"));
+        awaitStatus("All nodes run Holdfast " + Releases.CURRENT);
+
+        assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
+        cluster.await("the rules of this release apply", SOON,
+                () -> cluster.state().filter(state -> state.hasRules(RulesVersion.NEWEST)).isPresent());
+        int newest = SchemaCatalogue.load().published(TopicCatalogue.AUDIT_JOURNAL).id();
+        cluster.await("each node's folder names the schemas in force", SOON, () -> cluster.processes().nodes().stream()
+                .allMatch(node -> new VersionFile(node.folder()).read().filter(last -> last.schemas().contains(newest)).isPresent()));
+        awaitMirror();
+        int rows = cluster.load().rowsAcknowledged();
+        cluster.await("it takes rows", SOON, () -> cluster.load().rowsAcknowledged() > rows);
+    }
+
+    private String awaitMirror() {
+        cluster.await("its mirror is in sync", SOON, () -> cluster.guest()
+                .filter(guest -> guest.completeMirror().isPresent() && guest.openMigration().isEmpty())
+                .isPresent());
+        return cluster.guest().orElseThrow().mirror().node();
+    }
+
+    private void awaitStatus(String words) {
+        cluster.await("status says: " + words, SOON, () -> cluster.holdfast("status").text().replaceAll("\\s+", " ").contains(words));
+    }
+
+    private void expectNoHarm() throws Exception {
+        LoadReport report = cluster.load().check(SOON);
+        assertThat(report.rowsLost()).as("rows lost").isZero();
+        assertThat(report.rowsCorrupt()).as("corrupt rows").isZero();
+        assertThat(cluster.events(RecordRefused.class)).as("records that a node could not read").isEmpty();
+        cluster.proveNobodyFencedBut();
+        cluster.proveSafety();
+    }
+
+    /** From 0.2. */
+    @Test
+    @Tag("release")
+    void theReleaseBeforeTheLastIsUpgradedUnderLoad() throws Exception {
         FirstRelease old = FirstRelease.second();
         Path data = Files.createDirectories(Path.of("target", "e2e", "last-" + System.nanoTime()).toAbsolutePath()).resolve("data");
         SharedMachines.end();
@@ -61,6 +154,7 @@ class FirstReleaseUpgradeIT {
             cluster.beginLoad();
 
             restartBesideTheGuest(others.getFirst());
+            awaitStatus(Releases.CURRENT + " on " + others.getFirst() + "; 0.2 on ");
             cluster.moveTo(others.getFirst());
             cluster.moveTo(others.getLast());
             restartBesideTheGuest(first);
@@ -70,13 +164,7 @@ class FirstReleaseUpgradeIT {
 
             assertThat(cluster.holdfast(ExitCode.OK, "schemas", "register")).contains("are in force now");
             cluster.moveTo(others.getLast());
-            LoadReport report = cluster.load().check(SOON);
-            assertThat(report.rowsLost()).as("rows lost").isZero();
-            assertThat(report.rowsCorrupt()).as("corrupt rows").isZero();
-            assertThat(cluster.events(RecordRefused.class)).as("records that a node could not read").isEmpty();
-            cluster.proveNobodyFencedBut();
-            cluster.proveSafety();
-            cluster.upgraded();
+            expectNoHarm();
         }
     }
 
@@ -128,6 +216,7 @@ class FirstReleaseUpgradeIT {
             moveTo("a");
 
             upgrade("c");
+            awaitStatus(Releases.CURRENT + " on c; 0.1 on a, b");
             moveTo("c");
             makeSpecialFiles();
             moveTo("b");

@@ -48,6 +48,11 @@ public interface DemoGuest {
         throw Failure.badInput("--synchronous needs --guest vm or --guest vm-postgres");
     }
 
+    /** The same guest under another name. */
+    default DemoGuest named(String name) {
+        throw new UnsupportedOperationException("only a virtual machine can have another name");
+    }
+
     /** Its name in the cluster. */
     String name();
 

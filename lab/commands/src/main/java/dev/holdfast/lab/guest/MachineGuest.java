@@ -26,19 +26,26 @@ final class MachineGuest implements DemoGuest {
     private static final String DISK = "system.raw";
     private final MachineInside inside;
     private final ReplicationPolicy.Mode mode;
+    private final String name;
 
     MachineGuest(MachineInside inside) {
-        this(inside, ReplicationPolicy.Mode.SNAPSHOTS);
+        this(inside, ReplicationPolicy.Mode.SNAPSHOTS, inside.kind());
     }
 
-    private MachineGuest(MachineInside inside, ReplicationPolicy.Mode mode) {
+    private MachineGuest(MachineInside inside, ReplicationPolicy.Mode mode, String name) {
         this.inside = inside;
         this.mode = mode;
+        this.name = name;
     }
 
     @Override
     public DemoGuest synchronous() {
-        return new MachineGuest(inside, ReplicationPolicy.Mode.SYNCHRONOUS);
+        return new MachineGuest(inside, ReplicationPolicy.Mode.SYNCHRONOUS, name);
+    }
+
+    @Override
+    public DemoGuest named(String other) {
+        return new MachineGuest(inside, mode, other);
     }
 
     @Override
@@ -48,7 +55,7 @@ final class MachineGuest implements DemoGuest {
 
     @Override
     public String name() {
-        return inside.kind();
+        return name;
     }
 
     @Override
