@@ -23,6 +23,9 @@ class ReleasedSchemasTest {
 
     private static final Path FROZEN = Path.of("src/main/frozen");
 
+    /** The index of the frozen schemas as the last release has it. */
+    private static final Path RELEASED = Path.of("released.txt");
+
     private final SchemaCatalogue catalogue = SchemaCatalogue.load();
 
     @Test
@@ -38,14 +41,19 @@ class ReleasedSchemasTest {
     }
 
     @Test
+    void everySchemaOfTheLastReleaseIsStillThere() throws IOException {
+        assertThat(Files.readAllLines(FROZEN.resolve(FrozenSchemas.INDEX))).containsAll(Files.readAllLines(RELEASED));
+    }
+
+    @Test
     void everyVersionReadsWhatAllEarlierOnesWrote() {
         for (String subject : catalogue.subjects()) {
             List<PublishedSchema> versions = catalogue.versions(subject);
             for (PublishedSchema writer : versions) {
                 versions.subList(writer.version(), versions.size()).forEach(reader -> assertThat(
                                 problems(reader.schema(), writer.schema()))
-                        .as("%s version %d reading version %d; if version %d was in no release yet, freeze it anew with "
-                                + "mvn -pl schemas test -Dfreeze=anew", subject, reader.version(), writer.version(),
+                        .as("%s version %d reading version %d; if version %d was in no release yet, replace it with "
+                                + "schemas/freeze", subject, reader.version(), writer.version(),
                                 writer.version())
                         .isEmpty());
             }
@@ -88,21 +96,16 @@ class ReleasedSchemasTest {
         assertThat(problems(one, two)).isNotEmpty();
     }
 
-    /**
-     * Run with -Dfreeze=new when a release is made: what is not released yet becomes the next version. With -Dfreeze=anew
-     * the newest version is replaced by the current schema instead: only while it was in no release.
-     */
+    /** Run by schemas/freeze. Keeps the versions of the last release, and makes each schema that differs the next version. */
     @Test
     @EnabledIfSystemProperty(named = "freeze", matches = "new|anew")
     void freeze() throws IOException {
-        boolean anew = System.getProperty("freeze").equals("anew");
+        List<String> released = Files.readAllLines(RELEASED);
         List<String> index = new ArrayList<>();
         for (Topic topic : TopicCatalogue.ALL) {
             List<PublishedSchema> kept = new ArrayList<>(catalogue.versions(topic.subject()));
-            kept.removeIf(schema -> !schema.released());
-            if (anew && !kept.isEmpty()) {
-                kept.removeLast();
-            }
+            kept.removeIf(schema -> !released.contains(line(topic, schema.version(), schema.id())));
+            Files.deleteIfExists(FROZEN.resolve(FrozenSchemas.path(topic.subject(), kept.size() + 1)));
             kept.forEach(schema -> index.add(line(topic, schema.version(), schema.id())));
             Schema now = catalogue.current(topic);
             if (kept.isEmpty() || kept.getLast().id() != SchemaId.of(now)) {
