@@ -6616,7 +6616,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1718644981
+      x-derived-id: 2114824244
       schema:
         type: record
         name: ClusterEventsValue
@@ -6744,6 +6744,29 @@ components:
                                   type: long
                                   doc: Time proven, in nanoseconds, already reduced by the greatest clock error.
                           doc: What the witnesses proved; empty where the rule needs none.
+                        - name: reason
+                          type:
+                            - 'null'
+                            - type: record
+                              name: StoredReason
+                              doc: The reason of a decision. A replay compares its code and values; a later release may word
+                                it differently.
+                              fields:
+                                - name: code
+                                  type: string
+                                  doc: What kind of reason it is, such as node-silent. A code keeps its meaning.
+                                - name: values
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: 'The names, numbers and quoted texts of the reason. One that is a reason itself is
+                                    written as #code(value, value).'
+                                - name: text
+                                  type: string
+                                  doc: The sentence for people, as the event holds it.
+                          doc: 'The code and values of the event''s sentence. Null: the rules composed no sentence, or their
+                            version is below 4.'
+                          default: null
                     doc: Why it was decided.
                   - name: event
                     type:
@@ -8667,6 +8690,13 @@ components:
                               type: array
                               items: string
                             doc: For each node that was considered, why it was refused; empty if none was.
+                          - name: reasonKey
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Code and values of the reason and the refusals, as #code(value, value). Null: the version
+                              of the rules was below 4.'
+                            default: null
                       - type: record
                         name: FinalSnapshotKnown
                         doc: The snapshot of the stopped volume is known; the target of the move must hold exactly it.
@@ -9435,6 +9465,13 @@ components:
                           - name: reason
                             type: string
                             doc: Why, for people.
+                          - name: reasonKey
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Code and values of the reason, as #code(value, value). Null: the version of the rules was
+                              below 4.'
+                            default: null
                       - type: record
                         name: BackupLate
                         doc: No backup was made for twice the interval.
@@ -9856,6 +9893,13 @@ components:
                           - name: needsTest
                             type: boolean
                             doc: True if only a test makes it trusted again.
+                          - name: reasonKey
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Code and values of the reason, as #code(value, value). Null: the version of the rules was
+                              below 4.'
+                            default: null
                       - type: record
                         name: FenceTestBegun
                         doc: 'A level is tested: the guests leave the node, then its power is cut.'
@@ -10805,7 +10849,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1315190422
+      x-derived-id: 1582231232
       schema:
         type: record
         name: ClusterStateValue
@@ -12187,6 +12231,13 @@ components:
                                       - type: long
                                         logicalType: timestamp-millis
                                     doc: 'Wall clock of the command of the last test that began. Null: none did.'
+                                    default: null
+                                  - name: reasonKey
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Code and values of the reason, as #code(value, value). Null: no decision gave it
+                                      under rules of version 4 or later.'
                                     default: null
                             doc: Its levels, by name.
                           - name: test
@@ -13662,6 +13713,13 @@ components:
                               type: array
                               items: string
                             doc: For each node that was considered, why it was refused; empty if none was.
+                          - name: reasonKey
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Code and values of the reason and the refusals, as #code(value, value). Null: the version
+                              of the rules was below 4.'
+                            default: null
                     doc: 'Why it does not run though it should. Null: it need not wait.'
                     default: null
                   - name: lossAccepted
@@ -14251,6 +14309,13 @@ components:
                                     default: null
                             doc: 'What the next order is decided by. Null: the guest is not backed up.'
                             default: null
+                          - name: waitingKey
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'Code and values of waiting, as #code(value, value). Null: nothing waits, or the version
+                              of the rules was below 4.'
+                            default: null
                     doc: 'Its backups. Null: it has none.'
                     default: null
                   - name: supervision
@@ -14549,7 +14614,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1390521316
+      x-derived-id: 2068395961
       schema:
         type: record
         name: AuditJournalValue
@@ -14730,6 +14795,29 @@ components:
                                         type: long
                                         doc: Time proven, in nanoseconds, already reduced by the greatest clock error.
                                 doc: What the witnesses proved; empty where the rule needs none.
+                              - name: reason
+                                type:
+                                  - 'null'
+                                  - type: record
+                                    name: StoredReason
+                                    doc: The reason of a decision. A replay compares its code and values; a later release
+                                      may word it differently.
+                                    fields:
+                                      - name: code
+                                        type: string
+                                        doc: What kind of reason it is, such as node-silent. A code keeps its meaning.
+                                      - name: values
+                                        type:
+                                          type: array
+                                          items: string
+                                        doc: 'The names, numbers and quoted texts of the reason. One that is a reason itself
+                                          is written as #code(value, value).'
+                                      - name: text
+                                        type: string
+                                        doc: The sentence for people, as the event holds it.
+                                doc: 'The code and values of the event''s sentence. Null: the rules composed no sentence,
+                                  or their version is below 4.'
+                                default: null
                           doc: Why it was decided.
                         - name: event
                           type:
@@ -16687,6 +16775,13 @@ components:
                                     type: array
                                     items: string
                                   doc: For each node that was considered, why it was refused; empty if none was.
+                                - name: reasonKey
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Code and values of the reason and the refusals, as #code(value, value). Null: the
+                                    version of the rules was below 4.'
+                                  default: null
                             - type: record
                               name: FinalSnapshotKnown
                               doc: The snapshot of the stopped volume is known; the target of the move must hold exactly it.
@@ -17461,6 +17556,13 @@ components:
                                 - name: reason
                                   type: string
                                   doc: Why, for people.
+                                - name: reasonKey
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Code and values of the reason, as #code(value, value). Null: the version of the rules
+                                    was below 4.'
+                                  default: null
                             - type: record
                               name: BackupLate
                               doc: No backup was made for twice the interval.
@@ -17886,6 +17988,13 @@ components:
                                 - name: needsTest
                                   type: boolean
                                   doc: True if only a test makes it trusted again.
+                                - name: reasonKey
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Code and values of the reason, as #code(value, value). Null: the version of the rules
+                                    was below 4.'
+                                  default: null
                             - type: record
                               name: FenceTestBegun
                               doc: 'A level is tested: the guests leave the node, then its power is cut.'

@@ -1,5 +1,6 @@
 package dev.holdfast.audit.file;
 
+import dev.holdfast.core.event.StoredReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.spec.MaskedSpec;
@@ -39,7 +40,8 @@ public final class Mask {
                 .sorted((a, b) -> b.length() - a.length())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
-        this.words = Pattern.compile("(?<![A-Za-z0-9])(" + longestFirst + ")(?![A-Za-z0-9])");
+        this.words =
+                Pattern.compile(StoredReason.NESTED_CODE + "|(?<![A-Za-z0-9])(" + longestFirst + ")(?![A-Za-z0-9])");
     }
 
     /**
@@ -88,9 +90,13 @@ public final class Mask {
         return names;
     }
 
-    /** The text with the names replaced where they stand as words of their own. */
+    /** The text with the names replaced where they stand as words of their own. The codes of reasons stay. */
     String text(String text) {
-        return names.isEmpty() ? text : words.matcher(text).replaceAll(found -> Matcher.quoteReplacement(names.get(found.group(1))));
+        return names.isEmpty()
+                ? text
+                : words.matcher(text)
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                found.group(1) == null ? found.group() : names.get(found.group(1))));
     }
 
     /** Bytes of a text with the names replaced; bytes that are no text as they are. */
@@ -116,6 +122,9 @@ public final class Mask {
             case null -> null;
             case String text -> text(text);
             case GuestSpec spec when masksPasswords -> rebuilt(MaskedSpec.of(spec, this::standIn));
+            case StoredReason reason ->
+                new StoredReason(
+                        reason.code(), reason.values().stream().map(this::text).toList(), text(reason.text()));
             case Record record -> rebuilt(record);
             case Collection<?> list -> list.stream().map(this::value).toList();
             case Map<?, ?> map -> {

@@ -120,9 +120,8 @@ public final class Past implements Iterator<Past.Turn> {
             hashes.add(Chain.text(Chain.of(lastValue)));
         }
         Input read = inputs.read(Consumed.of(input)).input();
-        return new Turn(
-                input.entry(), input.recordedAt(), read, state, DecisionMaker.decide(state, read).state(), decisions,
-                hashes);
+        ClusterState after = DecisionMaker.decide(state, read, JournalDecision.decisionsOf(decisions)).state();
+        return new Turn(input.entry(), input.recordedAt(), read, state, after, decisions, hashes);
     }
 
     /** The next input that can be folded; null at the end. */

@@ -8,14 +8,13 @@ import dev.holdfast.core.event.JournalEntry.JournalCheckpoint;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Input;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.InputReader;
 import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.encoding.journal.StateEntities;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,11 +26,14 @@ final class Comparison {
     private final InputReader reader;
     private final CheckpointParts checkpoint;
     private final long from;
-    private final Deque<Decision> expected = new ArrayDeque<>();
+    private final List<JournalDecision> recorded = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     /** Null until it is known. */
     private ClusterState state;
     private Position input;
+    private long inputEntry;
+    /** The newest input, until all its recorded decisions are read; null if there is none. */
+    private Input pending;
     private long last;
     /** Why the first record since then was no entry; null if there was none. */
     private String stranger;
@@ -59,10 +61,13 @@ final class Comparison {
     }
 
     void take(JournalEntry entry) {
+        if (!(entry instanceof JournalDecision)) {
+            finishTurn(entry.entry());
+        }
         checkSequence(entry);
         switch (entry) {
             case JournalInput consumed -> consume(consumed);
-            case JournalDecision decided -> confirm(decided);
+            case JournalDecision decided -> gather(decided);
             case JournalCheckpoint part -> compare(part);
         }
     }
@@ -99,34 +104,57 @@ final class Comparison {
     }
 
     private void consume(JournalInput entry) {
-        missingAreMismatches(entry.entry());
         inputs++;
         if (state == null) {
             return;
         }
         input = entry.at();
+        inputEntry = entry.entry();
         try {
-            DecisionMaker.Outcome outcome = DecisionMaker.decide(state, reader.read(Consumed.of(entry)).input());
-            state = outcome.state();
-            expected.addAll(outcome.decisions());
+            pending = reader.read(Consumed.of(entry)).input();
         } catch (RuntimeException e) {
-            fault("entry " + entry.entry() + ", input " + input + ": the replay cannot continue: " + e.getMessage());
+            cannotContinue(e);
         }
     }
 
-    private void confirm(JournalDecision entry) {
+    private void gather(JournalDecision entry) {
         decisions++;
-        if (state == null) {
-            return;
+        if (state != null) {
+            recorded.add(entry);
         }
-        Decision replayed = expected.poll();
-        if (!entry.decision().equals(replayed)) {
-            mismatch(new Mismatch(entry.entry(), input, entry.decision(), replayed));
+    }
+
+    /** @param next the entry at which a decision that the journal lacks is noticed */
+    private void finishTurn(long next) {
+        List<Decision> replayed = pending == null ? List.of() : decideAgain();
+        for (int i = 0; i < Math.max(recorded.size(), replayed.size()); i++) {
+            Decision again = i < replayed.size() ? replayed.get(i) : null;
+            if (i >= recorded.size()) {
+                mismatch(new Mismatch(next, input, null, again));
+            } else if (!recorded.get(i).decision().equals(again)) {
+                mismatch(new Mismatch(recorded.get(i).entry(), input, recorded.get(i).decision(), again));
+            }
         }
+        pending = null;
+        recorded.clear();
+    }
+
+    private List<Decision> decideAgain() {
+        try {
+            DecisionMaker.Outcome outcome = DecisionMaker.decide(state, pending, JournalDecision.decisionsOf(recorded));
+            state = outcome.state();
+            return outcome.decisions();
+        } catch (RuntimeException e) {
+            cannotContinue(e);
+            return List.of();
+        }
+    }
+
+    private void cannotContinue(RuntimeException e) {
+        fault("entry " + inputEntry + ", input " + input + ": the replay cannot continue: " + e.getMessage());
     }
 
     private void compare(JournalCheckpoint part) {
-        missingAreMismatches(part.entry());
         if (state == null && part.part() == 1 && part.entry() < from) {
             return;
         }
@@ -151,12 +179,6 @@ final class Comparison {
         }
     }
 
-    private void missingAreMismatches(long entry) {
-        while (!expected.isEmpty()) {
-            mismatch(new Mismatch(entry, input, null, expected.poll()));
-        }
-    }
-
     private void mismatch(Mismatch found) {
         mismatches++;
         first = first == null ? found : first;
@@ -169,7 +191,7 @@ final class Comparison {
     }
 
     ReplayResult result(double seconds) {
-        missingAreMismatches(last);
+        finishTurn(last);
         if (stranger != null) {
             // Nothing follows that would tell it from a spoilt one.
             spoilt(last + 1);

@@ -73,7 +73,10 @@ final class SupposedWorld {
         if (before.settings() != null) {
             versions.put(before.settings().version(), before.settings().timing());
         }
-        Turn turn = new Turn(before.with(settings(before), nodes), input(before, recorded.input()));
+        Turn turn = new Turn(
+                before.with(settings(before), nodes),
+                input(before, recorded.input()),
+                JournalDecision.decisionsOf(recorded.decisions()));
         STAGES.forEach(stage -> stage.run(turn));
         nodes = turn.state().nodes();
         List<Decision> decisions = new ArrayList<>(turn.decisions());

@@ -94,7 +94,7 @@ public final class BalanceCommand extends ChangingVerb implements TopCommand {
                 Objects.requireNonNullElse(limit, old.limit()),
                 Objects.requireNonNullElse(cold, old.cold()));
         if (policy.mistake().isPresent()) {
-            throw Failure.badInput("--" + policy.mistake().get());
+            throw Failure.badInput("--" + policy.mistake().get().text());
         }
         return policy;
     }
@@ -113,7 +113,7 @@ public final class BalanceCommand extends ChangingVerb implements TopCommand {
                 .map(Optional::get)
                 .toList();
         steps.forEach(step -> lines.add(step.guest() + " would move from " + step.from() + " to " + step.to()
-                + ", because " + step.cause() + "."));
+                + ", because " + step.cause().text() + "."));
         if (steps.isEmpty()) {
             lines.add("Nothing would move: the imbalance is " + load.imbalance() + " %, "
                     + (load.isUneven()
@@ -128,7 +128,7 @@ public final class BalanceCommand extends ChangingVerb implements TopCommand {
                                 .map(step -> Fields.of("guest", step.guest())
                                         .and("from", step.from())
                                         .and("to", step.to())
-                                        .and("why", step.cause()))
+                                        .and("why", step.cause().text()))
                                 .toList()));
     }
 }

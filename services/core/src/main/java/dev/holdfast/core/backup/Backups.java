@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param unproven the last proof, if it did not pass; a failed one stays until one passes
  * @param target null until a node has reached it
  * @param times what the next order is decided by; null if the guest is not backed up
+ * @param waitingKey code and values of {@code waiting}; null if nothing waits, and before rules 4
  */
 public record Backups(
         BackupOrder order,
@@ -29,7 +30,8 @@ public record Backups(
         Proof proven,
         Proof unproven,
         TargetFacts target,
-        BackupTimes times) {
+        BackupTimes times,
+        String waitingKey) {
 
     public static final int RECENT_KEPT = 8;
 
@@ -38,6 +40,22 @@ public record Backups(
 
     public Backups {
         recent = List.copyOf(recent);
+    }
+
+    /** Without the key of a reason. */
+    public Backups(
+            BackupOrder order,
+            BackupProgress progress,
+            BackupRequest request,
+            String waiting,
+            boolean late,
+            List<Backup> recent,
+            BackupFailure failure,
+            Proof proven,
+            Proof unproven,
+            TargetFacts target,
+            BackupTimes times) {
+        this(order, progress, request, waiting, late, recent, failure, proven, unproven, target, times, null);
     }
 
     /** Whether the last proof of that backup failed. */

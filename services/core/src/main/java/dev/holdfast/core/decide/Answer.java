@@ -1,19 +1,31 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.state.ClusterState;
 
-/** The answer to a command. Its text is stored, and a replay compares it. */
-public record Answer(boolean accepted, String text) {
+/** The answer to a command. */
+public record Answer(boolean accepted, Reason reason) {
 
-    public static Answer yes(String text) {
-        return new Answer(true, text);
+    public static Answer yes(Reason reason) {
+        return new Answer(true, reason);
     }
 
-    public static Answer no(String text) {
-        return new Answer(false, text);
+    public static Answer no(Reason reason) {
+        return new Answer(false, reason);
     }
 
-    public static String noNode(ClusterState state, String name) {
-        return "no node '" + name + "'; the nodes are " + state.settings().nodes();
+    public static Reason noNode(ClusterState state, String name) {
+        return Reason.of(
+                "no-such-node",
+                "no node '%s'; the nodes are %s",
+                name,
+                state.settings().nodes());
+    }
+
+    /** Decides it as the answer to that command. */
+    public void give(Turn turn, String commandId, String target) {
+        turn.decide(Rule.OPERATOR, reason, text -> new ClusterEvent.CommandAnswered(commandId, target, accepted, text));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterState;
@@ -26,21 +27,27 @@ public final class StorageNames {
     }
 
     /** Why a new guest of that name cannot have that storage name; empty if it can. */
-    public static Optional<String> whyTaken(ClusterState state, String storageName, String guest) {
+    public static Optional<Reason> whyTaken(ClusterState state, String storageName, String guest) {
         String owner = state.storage().names().guestOf(storageName);
         boolean isKnown = !owner.equals(storageName) || storedAs(state, storageName) != null;
         if (isKnown && !owner.equals(guest)) {
-            return Optional.of("the storage name " + storageName + " belongs to guest " + owner);
+            return Optional.of(
+                    Reason.of("storage-name-taken", "the storage name %s belongs to guest %s", storageName, owner));
         }
         List<String> nodes = state.storage().deleting(storageName);
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the data in " + storageName + " is not deleted yet on " + String.join(", ", nodes));
+                : Optional.of(Reason.of(
+                        "storage-not-deleted",
+                        "the data in %s is not deleted yet on %s",
+                        storageName,
+                        String.join(", ", nodes)));
     }
 
     /** Why data that waits under that storage name would not be found by a new guest of that name; empty if it would. */
     public static Optional<String> whyNotFound(ClusterState state, String guest, String storageName) {
         return whyTaken(state, storageName, guest)
+                .map(Reason::text)
                 .or(() -> of(state, guest)
                         .filter(given -> storageName.equals(guest) && !given.equals(guest))
                         .map(given -> "the name " + guest + " stands for the data in " + given))
@@ -57,19 +64,20 @@ public final class StorageNames {
     }
 
     /** Why the guest cannot be declared so; null if it can. */
-    public static String refusalOf(ClusterState state, GuestSpec spec) {
+    public static Reason refusalOf(ClusterState state, GuestSpec spec) {
         if (state.storage().renames().containsValue(spec.name())) {
-            return "another guest is being renamed to " + spec.name();
+            return Reason.of("rename-target-taken", "another guest is being renamed to %s", spec.name());
         }
         if (spec.storedAs() == null) {
             return null;
         }
         GuestState known = state.guests().get(spec.name());
-        Optional<String> refusal = known == null
+        Optional<Reason> refusal = known == null
                 ? whyTaken(state, spec.storedAs(), spec.name())
-                : Optional.of("storedAs cannot be changed")
+                : Optional.of(Reason.of("stored-as-fixed", "storedAs cannot be changed"))
                         .filter(_ -> !spec.storedAs().equals(known.spec().storedAs()));
-        return refusal.map(why -> why + "; leave out storedAs").orElse(null);
+        return refusal.map(why -> Reason.of("stored-as-refused", "%s; leave out storedAs", why))
+                .orElse(null);
     }
 
     /** The specification with its storage name. One of its own has a dot, which no guest's name has. */

@@ -44,8 +44,12 @@ public sealed interface BackupEvent extends GuestEvent {
         }
     }
 
-    /** Something is due or requested, and no node can do it. */
-    record BackupWaiting(String guest, String reason) implements BackupEvent {
+    /** Something is due or requested, and no node can do it. The {@link Reason#key} is null before rules 4. */
+    record BackupWaiting(String guest, String reason, String reasonKey) implements BackupEvent {
+        public BackupWaiting(String guest, String reason) {
+            this(guest, reason, null);
+        }
+
         @Override
         public String summary() {
             return "the backups of " + guest + " wait: " + reason;

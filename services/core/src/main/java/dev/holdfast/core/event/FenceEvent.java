@@ -186,9 +186,16 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param proof how it is known to cut this node
      * @param reason why
      * @param needsTest true if only a test makes it trusted again
+     * @param reasonKey the {@link Reason#key}; null before rules 4
      */
     record FenceLevelJudged(
-            String node, String level, String digest, LevelProof proof, String reason, boolean needsTest)
+            String node,
+            String level,
+            String digest,
+            LevelProof proof,
+            String reason,
+            boolean needsTest,
+            String reasonKey)
             implements FenceEvent {
 
         @Override

@@ -130,8 +130,9 @@ public sealed interface GuestEvent extends Event
      * It should run and does not, and this is why; the current one replaces the one before.
      *
      * @param refused for each candidate node why it was refused
+     * @param reasonKey the {@link Reason#key} of reason and refusals; null before rules 4
      */
-    record GuestWaiting(String guest, String reason, List<String> refused) implements GuestEvent {
+    record GuestWaiting(String guest, String reason, List<String> refused, String reasonKey) implements GuestEvent {
 
         public GuestWaiting {
             refused = List.copyOf(refused);

@@ -3,6 +3,7 @@ package dev.holdfast.core.event;
 import dev.holdfast.core.message.Message;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -50,6 +51,10 @@ public sealed interface JournalEntry extends Message {
 
     /** A decision that the newest input before it led to. */
     record JournalDecision(long entry, int version, Decision decision) implements JournalEntry {
+        public static List<Decision> decisionsOf(List<JournalDecision> entries) {
+            return entries.isEmpty() ? List.of() : entries.stream().map(JournalDecision::decision).toList();
+        }
+
         @Override
         public String summary() {
             return "decided " + decision.sequence() + ": " + decision.event().summary();

@@ -84,7 +84,7 @@ public sealed interface NodeEvent extends Event
             return node.equals(who) && !living.isNewerThan(incarnation);
         }
 
-        /** Goes into the state and into {@code GuestRecovered.fence}. Replay compares it: never reword it. */
+        /** Goes into the state and into {@code GuestRecovered.fence}. It has no code, so replay compares it: never reword it. */
         public String storedText() {
             return node + "/" + incarnation + " fenced: " + proof;
         }

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewords a reason that is stored in a decision, for display. Replay compares the stored sentence, so that one never
- * changes, and no decision may use the result of this class.
+ * Rewords a reason that is stored in a decision, for display. Decisions of older rules keep their first wording
+ * for ever. No decision may use the result of this class.
  */
 public final class PlainReason {
 

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param offAt log time of a reading of "off" that is not judged yet; null if there is none
  * @param testedAt wall clock of the command of the last test that passed; null if none did
  * @param triedAt wall clock of the command of the last test that began; null if none did
+ * @param reasonKey code and values of {@code reason}; null unless a decision gave it under rules 4 or later
  */
 public record LevelState(
         String digest,
@@ -29,7 +30,8 @@ public record LevelState(
         boolean fresh,
         Duration offAt,
         Instant testedAt,
-        Instant triedAt) {
+        Instant triedAt,
+        String reasonKey) {
 
     /** How long a reading counts, in log time. */
     public static final Duration FRESH_FOR = Duration.ofHours(24);
@@ -41,7 +43,7 @@ public record LevelState(
     /** A level of which nothing is known. */
     public static LevelState untested(String digest) {
         return new LevelState(
-                digest, LevelProof.NONE, "it was never tested", false, Map.of(), null, false, null, null, null);
+                digest, LevelProof.NONE, "it was never tested", false, Map.of(), null, false, null, null, null, null);
     }
 
     public boolean isTested() {
@@ -64,22 +66,30 @@ public record LevelState(
     }
 
     public LevelState withProof(LevelProof next, String why, boolean onlyByTest) {
-        return new LevelState(digest, next, why, onlyByTest, readings, lastOn, fresh, offAt, testedAt, triedAt);
+        return withProof(next, why, null, onlyByTest);
+    }
+
+    public LevelState withProof(LevelProof next, String why, String key, boolean onlyByTest) {
+        return new LevelState(digest, next, why, onlyByTest, readings, lastOn, fresh, offAt, testedAt, triedAt, key);
     }
 
     public LevelState withReadings(Map<String, LevelReading> next) {
-        return new LevelState(digest, proof, reason, needsTest, next, lastOn, fresh, offAt, testedAt, triedAt);
+        return new LevelState(
+                digest, proof, reason, needsTest, next, lastOn, fresh, offAt, testedAt, triedAt, reasonKey);
     }
 
     public LevelState withLastOn(LevelReading on, boolean isFresh) {
-        return new LevelState(digest, proof, reason, needsTest, readings, on, isFresh, offAt, testedAt, triedAt);
+        return new LevelState(
+                digest, proof, reason, needsTest, readings, on, isFresh, offAt, testedAt, triedAt, reasonKey);
     }
 
     public LevelState withOffAt(Duration next) {
-        return new LevelState(digest, proof, reason, needsTest, readings, lastOn, fresh, next, testedAt, triedAt);
+        return new LevelState(
+                digest, proof, reason, needsTest, readings, lastOn, fresh, next, testedAt, triedAt, reasonKey);
     }
 
     public LevelState withTests(Instant passed, Instant begun) {
-        return new LevelState(digest, proof, reason, needsTest, readings, lastOn, fresh, offAt, passed, begun);
+        return new LevelState(
+                digest, proof, reason, needsTest, readings, lastOn, fresh, offAt, passed, begun, reasonKey);
     }
 }

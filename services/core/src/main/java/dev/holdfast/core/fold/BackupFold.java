@@ -65,7 +65,10 @@ final class BackupFold {
                 cameToNothing(edit, now);
                 ended(edit, null, now);
             }
-            case BackupEvent.BackupWaiting e -> edit.waiting = e.reason();
+            case BackupEvent.BackupWaiting e -> {
+                edit.waiting = e.reason();
+                edit.waitingKey = e.reasonKey();
+            }
             case BackupEvent.BackupTimeNoted e -> told(edit, e.time(), now);
             case BackupEvent.BackupLate _ -> edit.late = true;
             case BackupEvent.BackupFiled e -> {

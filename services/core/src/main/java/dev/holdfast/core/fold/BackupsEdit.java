@@ -25,6 +25,7 @@ public final class BackupsEdit {
     public BackupProgress progress;
     BackupRequest request;
     String waiting;
+    String waitingKey;
     boolean late;
     List<Backup> recent;
     BackupFailure failure;
@@ -55,6 +56,7 @@ public final class BackupsEdit {
         progress = from.progress();
         request = from.request();
         waiting = from.waiting();
+        waitingKey = from.waitingKey();
         late = from.late();
         recent = new ArrayList<>(from.recent());
         failure = from.failure();
@@ -111,6 +113,18 @@ public final class BackupsEdit {
                 regular,
                 told,
                 dueSince);
-        return new Backups(order, progress, request, waiting, late, recent, failure, proven, unproven, target, times);
+        return new Backups(
+                order,
+                progress,
+                request,
+                waiting,
+                late,
+                recent,
+                failure,
+                proven,
+                unproven,
+                target,
+                times,
+                waiting == null ? null : waitingKey);
     }
 }

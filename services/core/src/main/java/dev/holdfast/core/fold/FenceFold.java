@@ -192,7 +192,7 @@ final class FenceFold {
 
     private static LevelState judged(LevelState level, FenceEvent.FenceLevelJudged judged) {
         LevelState same = level.digest().equals(judged.digest()) ? level : LevelState.untested(judged.digest());
-        LevelState next = same.withProof(judged.proof(), judged.reason(), judged.needsTest());
+        LevelState next = same.withProof(judged.proof(), judged.reason(), judged.reasonKey(), judged.needsTest());
         return judged.needsTest() ? next.withOffAt(null) : next;
     }
 

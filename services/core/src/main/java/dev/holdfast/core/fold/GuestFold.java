@@ -109,7 +109,8 @@ final class GuestFold {
                 }
                 edit.move = null;
             }
-            case GuestEvent.GuestWaiting e -> edit.waiting = new GuestState.Waiting(e.reason(), e.refused());
+            case GuestEvent.GuestWaiting e ->
+                edit.waiting = new GuestState.Waiting(e.reason(), e.refused(), e.reasonKey());
             case GuestEvent.PromoteReplica e -> {
                 edit.phase = new GuestPhase.Promoting(e.epoch(), e.node(), e.incarnation());
                 makeLive(edit, e.node());

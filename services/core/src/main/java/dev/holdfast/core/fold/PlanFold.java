@@ -2,6 +2,7 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
@@ -73,7 +74,7 @@ public final class PlanFold {
         Duration now = state.clock().now();
         edit.plan = switch (event) {
             case GuestEvent.StartConfirmed e -> plan.started(e.runner().node());
-            case GuestEvent.GuestWaiting e -> waiting(plan, e.reason(), now);
+            case GuestEvent.GuestWaiting e -> waiting(plan, e, now);
             case GuestEvent.GuestRequested e -> requested(state, edit, e.state());
             case GuestEvent.GuestUnanswering _
             when state.plans().disarming() != null -> plan.with(GuestPlan::silent, true);
@@ -94,8 +95,11 @@ public final class PlanFold {
         return !stop.failing() && edit.runners.size() == 1;
     }
 
-    private static GuestPlan waiting(GuestPlan plan, String reason, Duration now) {
-        boolean isForOthers = reason.startsWith(GuestPlan.STARTS_AFTER);
+    /** Before rules 4 a reason had no code. */
+    private static GuestPlan waiting(GuestPlan plan, GuestEvent.GuestWaiting event, Duration now) {
+        boolean isForOthers = event.reasonKey() == null
+                ? event.reason().startsWith("it starts after ")
+                : Reason.hasCode(event.reasonKey(), GuestPlan.STARTS_AFTER);
         return isForOthers == (plan.waitsSince() != null)
                 ? plan
                 : plan.with(GuestPlan::waitsSince, isForOthers ? now : null);

@@ -2,6 +2,7 @@ package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.event.PlainReason;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.Finding.Area;
@@ -110,7 +111,7 @@ public final class GuestFindings {
     /** The probe asks from the guest's own node, so it answers without a cable too. */
     private void links(GuestState guest, List<Finding> findings) {
         for (NodeState node : facts.state().nodes().values()) {
-            String refusal = GuestLinks.refusal(guest.spec(), node);
+            String refusal = Reason.textOf(GuestLinks.refusal(guest.spec(), node));
             if (refusal == null || !guest.isWanted() || !node.isLive() || !guest.spec().allows(node.name())) {
                 continue;
             }

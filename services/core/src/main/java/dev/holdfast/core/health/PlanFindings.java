@@ -1,6 +1,7 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.placement.Affinity;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.HostFacts;
@@ -87,7 +88,8 @@ final class PlanFindings {
     private static Optional<Finding> ofRules(ClusterState state, GuestState guest) {
         return Optional.ofNullable(
                         guest.isWanted() && guest.move() == null && guest.phase() instanceof GuestPhase.Running running
-                                ? Affinity.broken(state, guest, running.runner().node())
+                                ? Reason.textOf(Affinity.broken(
+                                        state, guest, running.runner().node()))
                                 : null)
                 .map(rule -> Finding.warning(
                         Finding.Area.READINESS,

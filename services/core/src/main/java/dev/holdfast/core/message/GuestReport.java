@@ -62,7 +62,6 @@ public sealed interface GuestReport extends Message {
             return new GuestStopped(guest, epoch, node, incarnation, at, asked, detail, since, shutDown);
         }
 
-        /** Stored as {@code RunnerDischarged.proof}. Replay compares it: never reword it. */
         @Override
         public String summary() {
             return guest + (asked ? " stopped on " : " ended by itself on ") + node + " under epoch " + epoch + ": "
@@ -102,7 +101,6 @@ public sealed interface GuestReport extends Message {
             return refused && reason.startsWith(OLDER_VOLUME);
         }
 
-        /** Stored as {@code RunnerDischarged.proof}. Replay compares it: never reword it. */
         @Override
         public String summary() {
             return guest + " did not start on " + node + " under epoch " + epoch + ": " + reason;

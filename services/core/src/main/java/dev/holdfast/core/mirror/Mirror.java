@@ -1,5 +1,6 @@
 package dev.holdfast.core.mirror;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.LastWriter;
 import java.util.Comparator;
@@ -54,11 +55,18 @@ public record Mirror(
 
     @Override
     public String toString() {
+        return description().text();
+    }
+
+    public Reason description() {
         return switch (stage) {
-            case SYNCING -> "mirror on " + node + " is syncing";
-            case IN_SYNC -> "mirror on " + node + " is in sync";
-            case LOST -> (node == null ? "no mirror: " : "mirror on " + node + " is lost: ") + reason;
-            case OFF -> "replicated by snapshots alone";
+            case SYNCING -> Reason.of("mirror-syncing", "mirror on %s is syncing", node);
+            case IN_SYNC -> Reason.of("mirror-in-sync", "mirror on %s is in sync", node);
+            case LOST ->
+                node == null
+                        ? Reason.of("no-mirror", "no mirror: %s", reason)
+                        : Reason.of("mirror-lost", "mirror on %s is lost: %s", node, reason);
+            case OFF -> Reason.of("mirror-off", "replicated by snapshots alone");
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.node;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
@@ -45,15 +46,15 @@ public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<Strin
      *
      * @param takenBytes memory of the machines that run there or are on their way
      */
-    public String lacks(MachineSpec machine, long takenBytes) {
+    public Reason lacks(MachineSpec machine, long takenBytes) {
         if (qemu == null) {
-            return "has no QEMU";
+            return Reason.of("no-qemu", "has no QEMU");
         }
         if (machine.accelerator() == MachineSpec.Accelerator.KVM && !kvm) {
-            return "has no hardware virtualization: enable it in its firmware (VT-x, AMD-V)";
+            return Reason.of("no-kvm", "has no hardware virtualization: enable it in its firmware (VT-x, AMD-V)");
         }
         if (machine.type() != null && compare(machine.type(), qemu) > 0) {
-            return "has QEMU " + qemu + ", which does not know " + machine.type();
+            return Reason.of("qemu-too-old", "has QEMU %s, which does not know %s", qemu, machine.type());
         }
         String bridge = machine.network().stream()
                 .map(MachineNetwork::bridge)
@@ -62,12 +63,16 @@ public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<Strin
                 .findFirst()
                 .orElse(null);
         if (bridge != null) {
-            return "has no bridge " + bridge;
+            return Reason.of("no-bridge", "has no bridge %s", bridge);
         }
         return takenBytes + machine.memoryBytes() <= memoryBytes
                 ? null
-                : "has " + mebibytes(memoryBytes) + " of memory, machines take " + mebibytes(takenBytes) + " of it, and this one needs "
-                        + mebibytes(machine.memoryBytes());
+                : Reason.of(
+                        "too-little-memory",
+                        "has %s of memory, machines take %s of it, and this one needs %s",
+                        mebibytes(memoryBytes),
+                        mebibytes(takenBytes),
+                        mebibytes(machine.memoryBytes()));
     }
 
     private static String mebibytes(long bytes) {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.plan;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public record BalancePolicy(int threshold, int above, Duration after, Duration r
             new BalancePolicy(30, 50, Duration.ofMinutes(10), Duration.ofMinutes(10), 12, false);
 
     /** The first value that is out of range. */
-    public Optional<String> mistake() {
+    public Optional<Reason> mistake() {
         return within("threshold", threshold, 1, 200)
                 .or(() -> within("above", above, 0, 100))
                 .or(() -> within("limit", limit, 1, 200))
@@ -28,16 +29,26 @@ public record BalancePolicy(int threshold, int above, Duration after, Duration r
                 .or(() -> within("rest, in seconds,", rest.toSeconds(), 0, 86_400));
     }
 
-    private static Optional<String> within(String name, long value, long least, long most) {
+    private static Optional<Reason> within(String name, long value, long least, long most) {
         return value >= least && value <= most
                 ? Optional.empty()
-                : Optional.of(name + " is " + value + "; it must be " + least + " to " + most);
+                : Optional.of(Reason.of("out-of-range", "%s is %s; it must be %s to %s", name, value, least, most));
     }
 
     @Override
     public String toString() {
-        return "an imbalance of " + threshold + " % for " + DurationText.of(after) + ", with a node at " + above
-                + " %, moves " + (cold ? "any guest" : "a machine live") + "; " + DurationText.of(rest)
-                + " apart, at most " + limit + " a day";
+        return description().text();
+    }
+
+    public Reason description() {
+        return Reason.of(
+                "balancing-policy",
+                "an imbalance of %s % for %s, with a node at %s %, moves %s; %s apart, at most %s a day",
+                threshold,
+                DurationText.of(after),
+                above,
+                cold ? Reason.of("any-guest", "any guest") : Reason.of("live-machine", "a machine live"),
+                DurationText.of(rest),
+                limit);
     }
 }

@@ -1,11 +1,11 @@
 package dev.holdfast.core.plan;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -41,23 +41,28 @@ public record ClusterStop(
         return powerOff && stage == Stage.STOPPED && boots.getOrDefault(node, -1L) == incarnation.boot();
     }
 
-    /** What the stop has not achieved, to add to a sentence; empty text for nothing. */
-    public static String leftOut(ClusterState state) {
-        return named(state, "; these may still run: ", guest -> !guest.runners().isEmpty())
-                + named(
-                        state,
-                        "; these have no last copy: ",
-                        guest -> guest.isWanted()
-                                && guest.lastWriter() != null
-                                && guest.replicas().values().stream()
-                                        .noneMatch(copy -> guest.plan().isFinal(copy, guest.finalSnapshot())));
+    /** That the cluster is stopped, and what the stop has not achieved. */
+    public static Reason outcome(ClusterState state) {
+        String running = named(state, guest -> !guest.runners().isEmpty());
+        String uncopied = named(
+                state,
+                guest -> guest.isWanted()
+                        && guest.lastWriter() != null
+                        && guest.replicas().values().stream()
+                                .noneMatch(copy -> guest.plan().isFinal(copy, guest.finalSnapshot())));
+        return Reason.of(
+                "stop-complete",
+                "the cluster is stopped%s%s",
+                running.isEmpty() ? "" : Reason.of("stop-left-running", "; these may still run: %s", running),
+                uncopied.isEmpty() ? "" : Reason.of("stop-left-uncopied", "; these have no last copy: %s", uncopied));
     }
 
-    private static String named(ClusterState state, String beginning, Predicate<GuestState> which) {
-        List<String> names = state.guests().values().stream()
-                .filter(which)
-                .map(GuestState::name)
-                .toList();
-        return names.isEmpty() ? "" : beginning + String.join(", ", names);
+    private static String named(ClusterState state, Predicate<GuestState> which) {
+        return String.join(
+                ", ",
+                state.guests().values().stream()
+                        .filter(which)
+                        .map(GuestState::name)
+                        .toList());
     }
 }

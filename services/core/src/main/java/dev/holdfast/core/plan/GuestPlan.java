@@ -27,8 +27,8 @@ public record GuestPlan(
 
     public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false);
 
-    /** How the reason begins for which a start waits for other guests. */
-    public static final String STARTS_AFTER = "it starts after ";
+    /** The code of the reason for which a start waits for other guests. */
+    public static final String STARTS_AFTER = "starts-after";
 
     /** After a start on that node. */
     public GuestPlan started(String node) {

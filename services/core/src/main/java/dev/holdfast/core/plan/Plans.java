@@ -1,6 +1,7 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Sorted;
 import java.util.Map;
@@ -27,15 +28,17 @@ public record Plans(
         return host(node).map(host -> host.facts().ups()).orElse(UpsStatus.NONE);
     }
 
-    /** The work that excludes other work on whole nodes, in words that decisions store; null for none. */
-    public String underWay() {
+    /** The work that excludes other work on whole nodes; null for none. */
+    public Reason underWay() {
         if (disarming != null) {
-            return "the cluster is disarmed; run 'arm' first";
+            return Reason.of("cluster-disarmed", "the cluster is disarmed; run 'arm' first");
         }
         if (stop != null) {
-            return "the cluster is stopped; run 'cluster start' first";
+            return Reason.of("cluster-stopped", "the cluster is stopped; run 'cluster start' first");
         }
-        return reboot == null ? null : "a rolling reboot is not finished; 'cluster reboot --cancel' ends it";
+        return reboot == null
+                ? null
+                : Reason.of("reboot-unfinished", "a rolling reboot is not finished; 'cluster reboot --cancel' ends it");
     }
 
     /** Whether its guests have to leave or stop, because its battery is nearly empty. */

@@ -1,6 +1,7 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.event.Reason;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,15 +45,24 @@ public record RollingReboot(
         return left.isEmpty() ? "" : left.getFirst();
     }
 
+    /** Alerts may store it. */
     @Override
     public String toString() {
+        return progress().originalText();
+    }
+
+    public Reason progress() {
         return switch (stage) {
-            case WAITING -> "waiting until all is well" + (left.isEmpty() ? "" : "; then " + String.join(", ", left));
-            case DRAINING -> "guests leave " + node();
-            case UPDATING -> node() + " runs: " + run;
-            case UPDATED -> node() + " is ready to reboot";
-            case REBOOTING -> node() + " reboots";
-            case HALTED -> "halted: " + trouble;
+            case WAITING ->
+                Reason.of(
+                        "reboot-waiting",
+                        "waiting until all is well%s",
+                        left.isEmpty() ? "" : Reason.of("reboot-next", "; then %s", String.join(", ", left)));
+            case DRAINING -> Reason.of("reboot-draining", "guests leave %s", node());
+            case UPDATING -> Reason.of("reboot-updating", "%s runs: %s", node(), run);
+            case UPDATED -> Reason.of("reboot-updated", "%s is ready to reboot", node());
+            case REBOOTING -> Reason.of("reboot-rebooting", "%s reboots", node());
+            case HALTED -> Reason.of("reboot-trouble", "halted: %s", trouble);
         };
     }
 }

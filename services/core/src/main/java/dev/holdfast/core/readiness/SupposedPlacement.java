@@ -135,12 +135,12 @@ final class SupposedPlacement {
         return Stream.concat(
                         Affinity.partners(state, guest, NodeRules::apart).stream()
                                 .filter(other -> node.equals(places.get(other.name())))
-                                .map(other -> Affinity.beside(node, other)),
+                                .map(other -> Affinity.beside(node, other).originalText()),
                         Affinity.group(state, guest).stream()
                                 .filter(other -> places.get(other.name()) instanceof String there
                                         && !there.equals(home)
                                         && !there.equals(node))
-                                .map(other -> Affinity.notWith(node, other)))
+                                .map(other -> Affinity.notWith(node, other).originalText()))
                 .findFirst()
                 .orElse(null);
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
@@ -105,12 +106,12 @@ public record ClusterState(
         return frozen != null || suspended;
     }
 
-    /** Why it {@link #isHalted() is halted}, in words that decisions store; null if it is not. */
-    public String whyHalted() {
+    /** Why it {@link #isHalted() is halted}; null if it is not. */
+    public Reason whyHalted() {
         if (frozen != null) {
-            return "the cluster is frozen: " + frozen.reason();
+            return Reason.of("cluster-frozen", "the cluster is frozen: %s", frozen.reason());
         }
-        return suspended ? "less than a majority of the voters is live" : null;
+        return suspended ? Reason.of("no-quorum", "less than a majority of the voters is live") : null;
     }
 
     /** Whether any guest is backed up. */

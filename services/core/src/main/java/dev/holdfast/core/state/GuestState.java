@@ -85,9 +85,14 @@ public record GuestState(
     public static final int DISCHARGED_KEPT = 8;
 
     /** A GuestWaiting in force. */
-    public record Waiting(String reason, List<String> refused) {
+    public record Waiting(String reason, List<String> refused, String reasonKey) {
         public Waiting {
             refused = List.copyOf(refused);
+        }
+
+        /** One that was decided before rules 4. */
+        public Waiting(String reason, List<String> refused) {
+            this(reason, refused, null);
         }
     }
 

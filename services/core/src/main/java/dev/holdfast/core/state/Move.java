@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.event.Reason;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,18 +31,15 @@ public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond
         /** The pool of the node it is on is full or faulted, its interface there has no carrier, or that node cannot start it. */
         EVACUATION;
 
-        /**
-         * Why a guest is stopped that leaves for that node. The log keeps the sentence and replay compares it, so it stays as it
-         * is, and {@link Move#plannedTarget} reads it.
-         */
-        public String to(String target) {
-            return name().toLowerCase(Locale.ROOT) + " to " + target;
+        /** Why a guest is stopped that leaves for that node. {@link Move#plannedTarget} reads the sentence. */
+        public Reason to(String target) {
+            return Reason.of("moving", "%s to %s", name().toLowerCase(Locale.ROOT), target);
         }
     }
 
-    /** Why a guest is stopped that the cluster switches over by itself. The log keeps the sentence. */
-    public static String switchover(String target, String cause) {
-        return Purpose.SWITCHOVER.to(target) + BECAUSE + cause;
+    /** Why a guest is stopped that the cluster switches over by itself. {@link #cause(String)} reads the sentence. */
+    public static Reason switchover(String target, Reason cause) {
+        return Reason.of("moving-because", "switchover to %s because %s", target, cause);
     }
 
     /** The cause in a reason of {@link #switchover}; empty for any other reason. */
@@ -52,7 +50,7 @@ public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond
     /** Where a guest goes in a switchover or drain, by the reason why it is stopped; empty if it is stopped for another reason. */
     public static Optional<String> plannedTarget(String reason) {
         return Stream.of(Purpose.SWITCHOVER, Purpose.DRAIN)
-                .map(purpose -> purpose.to(""))
+                .map(purpose -> purpose.to("").text())
                 .filter(reason::startsWith)
                 .map(beginning -> reason.substring(beginning.length()).split(BECAUSE)[0])
                 .findFirst();

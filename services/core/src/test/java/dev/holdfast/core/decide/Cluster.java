@@ -302,6 +302,7 @@ public final class Cluster {
     private void decide(Input input) {
         inputs.add(input);
         DecisionMaker.Outcome outcome = DecisionMaker.decide(state, input);
+        ReasonCheck.check(state, input, outcome);
         state = outcome.state();
         decisions.addAll(outcome.decisions());
         orders.noticed(outcome.decisions());

@@ -10,13 +10,13 @@ class MoveSentenceTest {
     @Test
     void aMoveThatPeopleAskedForNamesItsTarget() {
         assertThat(Move.plannedTarget("switchover to b")).contains("b");
-        assertThat(Move.plannedTarget(Move.Purpose.DRAIN.to("node-2"))).contains("node-2");
+        assertThat(Move.plannedTarget(Move.Purpose.DRAIN.to("node-2").text())).contains("node-2");
     }
 
     @Test
     void everyOtherStopNamesNone() {
         assertThat(Move.plannedTarget("it is wanted stopped")).isEmpty();
-        assertThat(Move.plannedTarget(Move.Purpose.RELOCATION.to("b"))).isEmpty();
+        assertThat(Move.plannedTarget(Move.Purpose.RELOCATION.to("b").text())).isEmpty();
         assertThat(Move.plannedTarget("b is being shut down, and comes back with it")).isEmpty();
     }
 }

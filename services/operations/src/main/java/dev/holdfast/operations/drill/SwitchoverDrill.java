@@ -36,7 +36,8 @@ public final class SwitchoverDrill {
         this.before = new SettingsReader(context.access()).state();
         this.guests = named.isEmpty() ? movable(before) : named;
         for (String name : guests) {
-            against.addAll(DrillRule.againstMoving(before, KnownGuest.named(before.guests(), name), maxLoss));
+            DrillRule.againstMoving(before, KnownGuest.named(before.guests(), name), maxLoss)
+                    .forEach(reason -> against.add(reason.text()));
             context.say(name + " will move to another node and back: two outages "
                     + Expected.ofMove(context.access(), name) + ", no data loss");
         }

@@ -3,6 +3,7 @@ package dev.holdfast.operations.fence;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.decide.membership.SettingsRule;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.fencing.file.FencingFile;
@@ -100,7 +101,7 @@ public record FencingChange(OperationContext context) {
         if (!check) {
             return put(next);
         }
-        String refusal = SettingsRule.refusalOf(state, next);
+        String refusal = Reason.textOf(SettingsRule.refusalOf(state, next));
         return unasked(refusal == null, refusal == null ? "would be accepted as version " + next.version() : refusal);
     }
 

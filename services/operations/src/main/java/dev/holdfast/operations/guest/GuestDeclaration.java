@@ -2,6 +2,7 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.placement.GuestLinks;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
@@ -107,10 +108,9 @@ public record GuestDeclaration(OperationContext context) {
         if (spec.network() != null) {
             state.nodes().values().stream()
                     .filter(node -> node.isLive() && spec.allows(node.name()))
-                    .flatMap(node ->
-                            Optional.ofNullable(GuestLinks.refusal(spec, node))
-                                    .or(() -> GuestLinks.doubt(spec, node))
-                                    .stream())
+                    .flatMap(node -> Optional.ofNullable(Reason.textOf(GuestLinks.refusal(spec, node)))
+                            .or(() -> GuestLinks.doubt(spec, node))
+                            .stream())
                     .forEach(doubt -> context.say("warning: " + doubt + "; check 'address' and 'interface'"));
         }
     }

@@ -43,7 +43,7 @@ public record PlannedWork(OperationContext context) {
     /** For work that changes the settings after other steps: a disarmed cluster would leave it half done. */
     public static void requireArmed(ClusterState state) {
         if (state.plans().disarming() != null) {
-            throw Failure.failed(state.plans().underWay() + ". Nothing was changed");
+            throw Failure.failed(state.plans().underWay().text() + ". Nothing was changed");
         }
     }
 
@@ -85,7 +85,7 @@ public record PlannedWork(OperationContext context) {
         if (stopped.plans().stop() == null) {
             throw Failure.failed("the cluster was started again meanwhile; see 'events'");
         }
-        return answer.withText("the cluster is stopped" + ClusterStop.leftOut(stopped)
+        return answer.withText(ClusterStop.outcome(stopped).text()
                 + (powerOff ? ". The hosts go off now" : ". You can switch the hosts off")
                 + ". It starts by itself when they have booted" + (powerOff ? "" : ", or with 'cluster start'"));
     }

@@ -45,6 +45,15 @@ class OutputLimitsTest {
 
     private static ClusterState stateOf(int bytes) {
         return StateEntities.assemble(List.of(new ClusterView(
-                null, false, null, null, 0, List.of("x".repeat(bytes)), Attention.NONE, StorageState.NONE, null, null)));
+                null,
+                false,
+                null,
+                null,
+                0,
+                List.of("x".repeat(bytes)),
+                Attention.NONE,
+                StorageState.NONE,
+                null,
+                null)));
     }
 }

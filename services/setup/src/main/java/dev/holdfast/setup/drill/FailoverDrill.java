@@ -1,6 +1,7 @@
 package dev.holdfast.setup.drill;
 
 import dev.holdfast.core.decide.placement.DrillRule;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -75,7 +76,9 @@ public final class FailoverDrill {
 
     /** Why the cluster would refuse it; empty if it would not. */
     public List<String> against() {
-        return DrillRule.againstPulling(before, before.node(node), maxLoss);
+        return DrillRule.againstPulling(before, before.node(node), maxLoss).stream()
+                .map(Reason::text)
+                .toList();
     }
 
     public Plan plan() {

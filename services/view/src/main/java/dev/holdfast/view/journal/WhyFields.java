@@ -22,7 +22,9 @@ public final class WhyFields {
                     .and("decisionOffset", null)
                     .and("profile", null)
                     .and("tMs", null)
-                    .and("evidence", List.of());
+                    .and("evidence", List.of())
+                    .and("reasonCode", null)
+                    .and("reasonValues", List.of());
         } else {
             Cause cause = main.decision().cause();
             List<Fields> evidence =
@@ -37,7 +39,13 @@ public final class WhyFields {
                     .and("input", cause.input().toString())
                     .and("profile", main.profile())
                     .and("tMs", main.needed())
-                    .and("evidence", evidence);
+                    .and("evidence", evidence)
+                    .and(
+                            "reasonCode",
+                            cause.reason() == null ? null : cause.reason().code())
+                    .and(
+                            "reasonValues",
+                            cause.reason() == null ? List.of() : cause.reason().values());
         }
         return fields.and(
                         "refused",

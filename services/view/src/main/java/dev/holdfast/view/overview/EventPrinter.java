@@ -11,6 +11,7 @@ import dev.holdfast.view.read.Occurrence;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 
 /** Prints the timeline line by line; a new day gets a line of its own. */
 public final class EventPrinter {
@@ -74,6 +75,8 @@ public final class EventPrinter {
                 .and("rule", cause.rule().name())
                 .and("input", String.valueOf(cause.input()))
                 .and("logOffset", cause.logOffset())
-                .and("evidence", cause.evidence().stream().map(WhyFields::evidence).toList());
+                .and("evidence", cause.evidence().stream().map(WhyFields::evidence).toList())
+                .and("reasonCode", cause.reason() == null ? null : cause.reason().code())
+                .and("reasonValues", cause.reason() == null ? List.of() : cause.reason().values());
     }
 }

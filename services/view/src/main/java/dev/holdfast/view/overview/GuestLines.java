@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.GuestFindings;
@@ -62,7 +63,7 @@ public final class GuestLines {
 
     /** Why no client reaches a guest that runs, whatever its probe says. */
     public static Optional<String> cutOff(Overview overview, GuestState guest) {
-        return runsOn(overview, guest).map(node -> GuestLinks.refusal(guest.spec(), node));
+        return runsOn(overview, guest).map(node -> GuestLinks.refusal(guest.spec(), node)).map(Reason::text);
     }
 
     private static Optional<NodeState> runsOn(Overview overview, GuestState guest) {

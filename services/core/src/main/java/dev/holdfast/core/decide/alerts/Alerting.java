@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.alerts;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.state.Observation;
@@ -43,7 +44,10 @@ public final class Alerting {
     private static void timePassed(Turn turn) {
         AlertSilence silence = turn.state().attention().silence();
         if (silence != null && turn.state().clock().now().compareTo(silence.until()) >= 0) {
-            turn.decide(Rule.ALERT, new AttentionEvent.SilenceEnded("its time is over"));
+            turn.decide(
+                    Rule.ALERT,
+                    Reason.of("time-over", "its time is over"),
+                    text -> new AttentionEvent.SilenceEnded(text));
         }
         Deliveries.followUp(turn);
         if (!turn.state().attention().alertsOn()

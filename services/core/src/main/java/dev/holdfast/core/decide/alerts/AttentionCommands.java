@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
@@ -37,36 +38,45 @@ public final class AttentionCommands {
 
     private static Answer enable(Turn turn, OperatorCommand command, Duration settle) {
         if (settle.compareTo(SHORTEST_SETTLE) < 0 || settle.compareTo(LONGEST_SETTLE) > 0) {
-            return Answer.no("the settling time is " + DurationText.of(settle) + "; it must be from 1 s to 24 h");
+            return Answer.no(Reason.of(
+                    "settle-duration",
+                    "the settling time is %s; it must be from 1 s to 24 h",
+                    DurationText.of(settle)));
         }
         if (!settle.equals(turn.state().attention().settle())) {
             turn.decide(Rule.OPERATOR, new AttentionEvent.AlertsEnabled(settle, StoredText.of(command.who())));
         }
-        return Answer.yes("alerts are on; a trouble is over when it has been gone for " + DurationText.of(settle));
+        return Answer.yes(Reason.of(
+                "alerts-on", "alerts are on; a trouble is over when it has been gone for %s", DurationText.of(settle)));
     }
 
     private static Answer disable(Turn turn, OperatorCommand command) {
         if (turn.state().attention().alertsOn()) {
             turn.decide(Rule.OPERATOR, new AttentionEvent.AlertsDisabled(StoredText.of(command.who())));
         }
-        return Answer.yes("alerts are off");
+        return Answer.yes(Reason.of("alerts-off", "alerts are off"));
     }
 
     private static Answer silence(Turn turn, OperatorCommand command, Duration duration) {
         Attention attention = turn.state().attention();
         String who = StoredText.of(command.who());
         if (!attention.alertsOn()) {
-            return Answer.no("alerts are off, so there is nothing to silence");
+            return Answer.no(Reason.of("nothing-to-silence", "alerts are off, so there is nothing to silence"));
         }
         if (duration.isNegative() || duration.compareTo(LONGEST_SILENCE) > 0) {
-            return Answer.no(
-                    "a silence of " + DurationText.of(duration) + " is not possible; it lasts 7 days (168 h) at most");
+            return Answer.no(Reason.of(
+                    "silence-duration",
+                    "a silence of %s is not possible; it lasts 7 days (168 h) at most",
+                    DurationText.of(duration)));
         }
         if (duration.isZero()) {
             if (attention.silence() != null) {
-                turn.decide(Rule.OPERATOR, new AttentionEvent.SilenceEnded(who + " ended the silence"));
+                turn.decide(
+                        Rule.OPERATOR,
+                        Reason.of("silence-ended-by", "%s ended the silence", who),
+                        text -> new AttentionEvent.SilenceEnded(text));
             }
-            return Answer.yes("alerts are not silenced");
+            return Answer.yes(Reason.of("not-silenced", "alerts are not silenced"));
         }
         turn.decide(
                 Rule.OPERATOR,
@@ -76,8 +86,8 @@ public final class AttentionCommands {
                         command.at(),
                         duration,
                         turn.state().clock().now().plus(duration))));
-        return Answer.yes(
-                "alerts are silenced for " + DurationText.of(duration) + "; what is still wrong then is sent");
+        return Answer.yes(Reason.of(
+                "silenced", "alerts are silenced for %s; what is still wrong then is sent", DurationText.of(duration)));
     }
 
     private static Answer test(Turn turn, OperatorCommand command, String asked) {
@@ -88,13 +98,20 @@ public final class AttentionCommands {
         String node =
                 asked != null ? asked : Deliveries.sender(state, List.of()).orElse(null);
         if (node == null || !state.node(node).isLive()) {
-            return Answer.no(node == null ? "no node is live" : node + " is not live, so it cannot send");
+            return Answer.no(
+                    node == null
+                            ? Reason.of("no-live-node", "no node is live")
+                            : Reason.of("sender-not-live", "%s is not live, so it cannot send", node));
         }
         if (!command.id().equals(StoredText.of(command.id()))) {
-            return Answer.no("the id of the command must be one short line, such as a UUID");
+            return Answer.no(
+                    Reason.of("invalid-command-id", "the id of the command must be one short line, such as a UUID"));
         }
         if (Deliveries.unsent(state, true) >= Deliveries.MOST_TESTS) {
-            return Answer.no(Deliveries.MOST_TESTS + " test messages are under way; try again in a minute");
+            return Answer.no(Reason.of(
+                    "too-many-test-alerts",
+                    "%s test messages are under way; try again in a minute",
+                    Deliveries.MOST_TESTS));
         }
         Deliveries.order(
                 turn,
@@ -107,6 +124,6 @@ public final class AttentionCommands {
                         command.id()),
                 node,
                 1);
-        return Answer.yes(node + " sends a test message");
+        return Answer.yes(Reason.of("test-alert-ordered", "%s sends a test message", node));
     }
 }

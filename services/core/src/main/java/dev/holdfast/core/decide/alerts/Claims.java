@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
@@ -36,15 +37,17 @@ final class Claims {
         if (!exists(state, subject)) {
             return Answer.no(
                     subject.kind() == Subject.Kind.GUEST
-                            ? "no guest '" + subject.name() + "'"
+                            ? Reason.of("unknown-guest", "no guest '%s'", subject.name())
                             : Answer.noNode(state, subject.name()));
         }
         if (held != null && !isOf(held, who) && !request.takeOver()) {
-            return Answer.no(holder(state, held) + "; talk to them, or take over");
+            return Answer.no(Reason.of("claimed-by-another", "%s; talk to them, or take over", holder(state, held)));
         }
         if (held == null && state.attention().claims().size() >= MOST) {
-            return Answer.no(
-                    MOST + " subjects are claimed, which is the limit; claim their node or the cluster instead");
+            return Answer.no(Reason.of(
+                    "too-many-claims",
+                    "%s subjects are claimed, which is the limit; claim their node or the cluster instead",
+                    MOST));
         }
         turn.decide(
                 Rule.OPERATOR,
@@ -55,20 +58,30 @@ final class Claims {
                         command.at(),
                         state.clock().now(),
                         null)));
-        return Answer.yes(Claim.personOf(who) + " works on " + subject
-                + (held == null || isOf(held, who) ? "" : " instead of " + Claim.personOf(held.who())));
+        return Answer.yes(Reason.of(
+                "claim-accepted",
+                "%s works on %s%s",
+                Claim.personOf(who),
+                subject,
+                held == null || isOf(held, who)
+                        ? ""
+                        : Reason.of("claim-taken-over", " instead of %s", Claim.personOf(held.who()))));
     }
 
     static Answer release(Turn turn, OperatorCommand command, Subject subject) {
         Claim held = turn.state().attention().claim(subject).orElse(null);
         if (held == null) {
-            return Answer.no("nobody works on " + subject);
+            return Answer.no(Reason.of("not-claimed", "nobody works on %s", subject));
         }
         if (!isOf(held, StoredText.of(command.who()))) {
-            return Answer.no(holder(turn.state(), held) + "; take over before you release it");
+            return Answer.no(
+                    Reason.of("claim-of-another", "%s; take over before you release it", holder(turn.state(), held)));
         }
-        turn.decide(Rule.OPERATOR, new AttentionEvent.ClaimEnded(subject, held.who(), "it was released"));
-        return Answer.yes("nobody works on " + subject + " now");
+        turn.decide(
+                Rule.OPERATOR,
+                Reason.of("released", "it was released"),
+                text -> new AttentionEvent.ClaimEnded(subject, held.who(), text));
+        return Answer.yes(Reason.of("claim-released", "nobody works on %s now", subject));
     }
 
     static void review(Turn turn, AlertConditions symptoms) {
@@ -82,17 +95,17 @@ final class Claims {
         turn.observe(state -> Observation.claims(state, claims));
         for (Claim claim : claims) {
             if (!exists(turn.state(), claim.subject())) {
-                end(turn, claim, "it was removed");
+                end(turn, claim, Reason.of("subject-removed", "it was removed"));
             } else if (Troubles.hasPassed(settle, claim.wellSince(), now)) {
-                end(turn, claim, "it is well again");
+                end(turn, claim, Reason.of("subject-well", "it is well again"));
             } else if (Troubles.hasPassed(OLDEST, claim.since(), now)) {
-                end(turn, claim, "the claim is 24 h old");
+                end(turn, claim, Reason.of("claim-expired", "the claim is 24 h old"));
             }
         }
     }
 
-    private static void end(Turn turn, Claim claim, String reason) {
-        turn.decide(Rule.TROUBLE, new AttentionEvent.ClaimEnded(claim.subject(), claim.who(), reason));
+    private static void end(Turn turn, Claim claim, Reason reason) {
+        turn.decide(Rule.TROUBLE, reason, text -> new AttentionEvent.ClaimEnded(claim.subject(), claim.who(), text));
     }
 
     private static boolean exists(ClusterState state, Subject subject) {
@@ -107,8 +120,13 @@ final class Claims {
         return Claim.personOf(claim.who()).equals(Claim.personOf(who));
     }
 
-    private static String holder(ClusterState state, Claim claim) {
-        return Claim.personOf(claim.who()) + " has worked on " + claim.subject() + " since " + TIME.format(claim.at())
-                + " (" + StoredText.span(state.clock().now().minus(claim.since())) + ")";
+    private static Reason holder(ClusterState state, Claim claim) {
+        return Reason.of(
+                "claim-holder",
+                "%s has worked on %s since %s (%s)",
+                Claim.personOf(claim.who()),
+                claim.subject(),
+                TIME.format(claim.at()),
+                StoredText.span(state.clock().now().minus(claim.since())));
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.state.ClusterState;
@@ -80,7 +81,7 @@ final class Deliveries {
                         || report.node().equals(delivery.node()))) {
             turn.decide(Rule.OWN_REPORT, answered(delivery, report.node(), true, detail, report.at(), null));
         } else if (isAwaited) {
-            fail(turn, delivery, detail, report.at());
+            fail(turn, delivery, Reason.of("alert-not-sent", "%s", detail), report.at());
         }
     }
 
@@ -92,18 +93,23 @@ final class Deliveries {
                     retry(turn, delivery);
                 }
             } else if (!turn.state().node(delivery.node()).isActing(delivery.incarnation())) {
-                fail(turn, delivery, "the node went down before it reported", null);
+                fail(turn, delivery, Reason.of("sender-down", "the node went down before it reported"), null);
             } else if (isDue) {
-                fail(turn, delivery, "no report within " + AlertDelivery.REPORT_WITHIN.toSeconds() + " s", null);
+                fail(
+                        turn,
+                        delivery,
+                        Reason.of("sender-timeout", "no report within %s s", AlertDelivery.REPORT_WITHIN.toSeconds()),
+                        null);
             }
         }
     }
 
-    private static void fail(Turn turn, AlertDelivery delivery, String detail, Instant at) {
+    private static void fail(Turn turn, AlertDelivery delivery, Reason detail, Instant at) {
         Duration retryIn = retryIn(turn.state(), delivery);
         turn.decide(
                 at == null ? Rule.ALERT : Rule.OWN_REPORT,
-                answered(delivery, delivery.node(), false, detail, at, retryIn));
+                detail,
+                text -> answered(delivery, delivery.node(), false, text, at, retryIn));
         if (Duration.ZERO.equals(retryIn)) {
             retry(turn, delivery);
         }

@@ -4,6 +4,7 @@ import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupRetry;
 import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.decide.placement.Candidates;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -17,13 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The nodes that could carry out an order for a guest, whether or not they have another order now. The reasons are stored in
- * decisions: never reword them.
+ * The nodes that could carry out an order for a guest, whether or not they have another order now.
  *
  * @param ranked the best first
  * @param obstacle why there is none; null if there is one
  */
-record BackupNodes(List<String> ranked, String obstacle) {
+record BackupNodes(List<String> ranked, Reason obstacle) {
 
     /** A replica of a running guest is fresh for so many replication intervals, and the time of its transfer. */
     private static final int FRESH_INTERVALS = 2;
@@ -33,7 +33,7 @@ record BackupNodes(List<String> ranked, String obstacle) {
     /** A replica is young for a backup within this part of the time between two backups. */
     private static final int YOUNG_PART = 10;
 
-    private static BackupNodes none(String obstacle) {
+    private static BackupNodes none(Reason obstacle) {
         return new BackupNodes(List.of(), obstacle);
     }
 
@@ -42,7 +42,7 @@ record BackupNodes(List<String> ranked, String obstacle) {
         Optional<Snapshot> newest =
                 holders(state, guest).map(guest.replicas()::get).max(Snapshot.NEWEST_LAST);
         if (newest.isEmpty()) {
-            return none("no other node holds a replica of it");
+            return none(Reason.of("no-replica-elsewhere", "no other node holds a replica of it"));
         }
         return switch (guest.phase()) {
             case GuestPhase.Idle _, GuestPhase.Errored _ ->
@@ -50,13 +50,15 @@ record BackupNodes(List<String> ranked, String obstacle) {
                         state,
                         guest,
                         replica -> replica.isAtLeast(newest.get()),
-                        "no node that holds its newest replica is live and in service");
+                        Reason.of(
+                                "newest-replica-unavailable",
+                                "no node that holds its newest replica is live and in service"));
             case GuestPhase.Running running -> forRunning(state, guest, running);
             case GuestPhase.Promoting _,
                     GuestPhase.Promoted _,
                     GuestPhase.Starting _,
                     GuestPhase.Stopping _,
-                    GuestPhase.Handing _ -> none("it is being started, stopped or moved");
+                    GuestPhase.Handing _ -> none(Reason.of("guest-changing", "it is being started, stopped or moved"));
         };
     }
 
@@ -73,8 +75,9 @@ record BackupNodes(List<String> ranked, String obstacle) {
                 guest,
                 replica -> isWithin(limit, state, running, replica),
                 isPaused
-                        ? "its replication is paused, so its replicas are old"
-                        : "no other node that is live and in service holds a fresh replica");
+                        ? Reason.of("replicas-old", "its replication is paused, so its replicas are old")
+                        : Reason.of(
+                                "no-fresh-replica", "no other node that is live and in service holds a fresh replica"));
         if (fresh.obstacle() == null || isPaused) {
             return fresh;
         }
@@ -110,7 +113,9 @@ record BackupNodes(List<String> ranked, String obstacle) {
                 state,
                 guest,
                 replica -> needs != null && replica.isAtLeast(needs),
-                "the snapshot for this request has not reached another node that is live and in service");
+                Reason.of(
+                        "snapshot-on-its-way",
+                        "the snapshot for this request has not reached another node that is live and in service"));
     }
 
     /** The node that runs the guest is taken only if there is no other, or all others have tried since. */
@@ -124,7 +129,7 @@ record BackupNodes(List<String> ranked, String obstacle) {
                         .thenComparing(leastBusyFirst(state)))
                 .toList();
         return fit.isEmpty()
-                ? none("no node could start a copy of it for a proof")
+                ? none(Reason.of("no-proof-node", "no node could start a copy of it for a proof"))
                 : new BackupNodes(
                         fit.stream()
                                 .filter(node -> node.equals(fit.getFirst()) || !guest.mayRunOn(node))
@@ -172,7 +177,7 @@ record BackupNodes(List<String> ranked, String obstacle) {
     }
 
     private static BackupNodes holding(
-            ClusterState state, GuestState guest, Predicate<Snapshot> isGood, String otherwise) {
+            ClusterState state, GuestState guest, Predicate<Snapshot> isGood, Reason otherwise) {
         List<String> ranked = holders(state, guest)
                 .filter(node ->
                         isInService(state, node) && isGood.test(guest.replicas().get(node)))

@@ -7,6 +7,7 @@ import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.BackupObservation;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives and withdraws one guest's orders, by the present state alone. The reasons are stored in decisions: never reword them. */
+/** Gives and withdraws one guest's orders, by the present state alone. */
 public final class BackupOrders {
 
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(5);
@@ -38,35 +39,40 @@ public final class BackupOrders {
         orders.withdrawIfLost();
         orders.noteWhatIsDue();
         BackupRequests.followUp(turn, orders.guest());
-        String obstacle = orders.orderNext();
+        Reason obstacle = orders.orderNext();
         if (obstacle == null) {
             return;
         }
         if (BackupRequests.isOverdue(turn.state(), guest)) {
-            BackupRequests.giveUp(turn, guest, "it could not begin in time: " + obstacle);
-        } else if (!obstacle.equals(orders.guest().backups().waiting())) {
-            turn.decide(Rule.BACKUP, new BackupEvent.BackupWaiting(guest, obstacle));
+            BackupRequests.giveUp(
+                    turn, guest, Reason.of("request-overdue", "it could not begin in time: %s", obstacle));
+        } else if (!turn.isSame(
+                obstacle,
+                orders.guest().backups().waiting(),
+                orders.guest().backups().waitingKey())) {
+            turn.decide(
+                    Rule.BACKUP, obstacle, text -> new BackupEvent.BackupWaiting(guest, text, turn.keyOf(obstacle)));
         }
     }
 
     /** Ends the order and the request, if there are any. */
-    public static void cancel(Turn turn, String guest, String reason) {
+    public static void cancel(Turn turn, String guest, Reason reason) {
         BackupOrder order = turn.state().guests().get(guest).backups().order();
         if (order != null) {
-            turn.decide(Rule.BACKUP, new BackupEvent.BackupOrderWithdrawn(guest, order.number(), reason));
+            turn.decide(Rule.BACKUP, reason, text -> new BackupEvent.BackupOrderWithdrawn(guest, order.number(), text));
         }
         BackupRequests.giveUp(turn, guest, reason);
     }
 
     /** Why nothing is ordered for any guest; null if something may be. */
-    static String blockerOf(ClusterState state) {
+    static Reason blockerOf(ClusterState state) {
         if (state.frozen() != null) {
-            return "the cluster is frozen";
+            return Reason.of("frozen", "the cluster is frozen");
         }
         if (state.suspended()) {
-            return "less than a majority of the voters is live";
+            return Reason.of("no-quorum", "less than a majority of the voters is live");
         }
-        return state.coldStart() == null ? null : "the cluster is in a cold start";
+        return state.coldStart() == null ? null : Reason.of("cold-start", "the cluster is in a cold start");
     }
 
     private void withdrawIfLost() {
@@ -76,15 +82,21 @@ public final class BackupOrders {
         }
         if (!turn.state().node(order.node()).isActing(order.incarnation())
                 || !turn.state().isNode(order.node())) {
-            withdraw(guest(), order.node() + " is gone or has restarted");
+            withdraw(guest(), Reason.of("backup-node-gone", "%s is gone or has restarted", order.node()));
         } else if (schedule().isOver(LONGEST_SILENCE, schedule().times().heard())) {
-            withdraw(guest(), order.node() + " has reported nothing for " + StoredText.span(LONGEST_SILENCE));
+            withdraw(
+                    guest(),
+                    Reason.of(
+                            "backup-node-silent",
+                            "%s has reported nothing for %s",
+                            order.node(),
+                            StoredText.span(LONGEST_SILENCE)));
         }
     }
 
-    private void withdraw(GuestState of, String reason) {
+    private void withdraw(GuestState of, Reason reason) {
         BackupOrder order = of.backups().order();
-        turn.decide(Rule.BACKUP, new BackupEvent.BackupOrderWithdrawn(of.name(), order.number(), reason));
+        turn.decide(Rule.BACKUP, reason, text -> new BackupEvent.BackupOrderWithdrawn(of.name(), order.number(), text));
         if (order.commandId() != null && BackupRequests.isOverdue(turn.state(), of.name())) {
             BackupRequests.giveUp(turn, of.name(), reason);
         }
@@ -104,14 +116,14 @@ public final class BackupOrders {
     }
 
     /** Returns why the first of what is wanted cannot be ordered; null if nothing waits but for the guest's own order. */
-    private String orderNext() {
-        String first = null;
+    private Reason orderNext() {
+        Reason first = null;
         for (BackupOrder.Kind kind : wanted()) {
             BackupOrder open = guest().backups().order();
             if (open != null && !givesWay(guest(), kind)) {
                 return null;
             }
-            String obstacle = blockerOf(turn.state()) == null ? tryToOrder(kind) : blockerOf(turn.state());
+            Reason obstacle = blockerOf(turn.state()) == null ? tryToOrder(kind) : blockerOf(turn.state());
             if (obstacle == null) {
                 return null;
             }
@@ -151,7 +163,7 @@ public final class BackupOrders {
                 && schedule().isOver(UNDISTURBED, holder.backups().times().ordered());
     }
 
-    private String tryToOrder(BackupOrder.Kind kind) {
+    private Reason tryToOrder(BackupOrder.Kind kind) {
         BackupNodes nodes = nodesFor(kind);
         if (nodes.obstacle() != null) {
             return nodes.obstacle();
@@ -166,10 +178,11 @@ public final class BackupOrders {
                                 BackupNodes.servedBy(turn.state(), node).orElseThrow(), kind))
                         .findFirst());
         if (chosen.isEmpty()) {
-            return "each node that could do it works for another guest";
+            return Reason.of("backup-nodes-busy", "each node that could do it works for another guest");
         }
-        String reason =
-                "it gives way to " + (kind == BackupOrder.Kind.MAKE ? "a backup of " : "a requested proof of ") + name;
+        Reason reason = kind == BackupOrder.Kind.MAKE
+                ? Reason.of("gives-way-to-backup", "it gives way to a backup of %s", name)
+                : Reason.of("gives-way-to-proof", "it gives way to a requested proof of %s", name);
         if (guest().backups().order() != null) {
             withdraw(guest(), reason);
         }

@@ -8,6 +8,8 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.BackupReport;
@@ -15,6 +17,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.BackupObservation;
 import dev.holdfast.core.state.GuestState;
 import java.time.Instant;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Files what a node reported of its order. Node and target are the order's, and no text is stored without a limit. */
@@ -59,16 +62,14 @@ final class BackupReports {
         switch (report) {
             case BackupReport.BackupUnderWay underWay ->
                 turn.observe(state -> BackupObservation.underWay(state, name, bounded(underWay.progress())));
-            case BackupReport.BackupMade made when makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, made));
+            case BackupReport.BackupMade made when makes -> file(turn, name, order, made);
             case BackupReport.BackupFailed failed
             when makes -> {
                 BackupFailure failure = failed.failure();
                 turn.decide(Rule.OWN_REPORT, failed(name, order, failure.kind(), failure.reason(), failure.at()));
             }
-            case BackupReport.BackupProven proven
-            when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, proven.proof(), true));
-            case BackupReport.ProofFailed failed
-            when !makes -> turn.decide(Rule.OWN_REPORT, filed(name, order, failed.proof(), false));
+            case BackupReport.BackupProven proven when !makes -> file(turn, name, order, proven.proof(), true);
+            case BackupReport.ProofFailed failed when !makes -> file(turn, name, order, failed.proof(), false);
             default -> {}
         }
     }
@@ -88,27 +89,25 @@ final class BackupReports {
                 StoredText.masked(text(progress.step())), Math.max(0, progress.done()), Math.max(0, progress.total()));
     }
 
-    private static BackupEvent filed(String guest, BackupOrder order, BackupReport.BackupMade made) {
+    private static void file(Turn turn, String guest, BackupOrder order, BackupReport.BackupMade made) {
         Backup backup = made.backup();
         Snapshot replica = backup.replica();
         if (!isId(backup.id())
                 || backup.id().length() != WHOLE_ID
                 || replica.id().length() > LONGEST_NAME
                 || replica.owner().length() > LONGEST_NAME) {
-            return failed(
-                    guest,
-                    order,
-                    BackupFailure.Kind.OTHER,
-                    "the node reported a backup with an invalid id",
-                    backup.at());
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("invalid-backup-reported", "the node reported a backup with an invalid id"),
+                    text -> failed(guest, order, BackupFailure.Kind.OTHER, text, backup.at()));
+            return;
         }
         if (!replica.isAtLeast(order.replica())) {
-            return failed(
-                    guest,
-                    order,
-                    BackupFailure.Kind.SOURCE,
-                    "the node read an older replica than the one ordered",
-                    backup.at());
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("older-replica-read", "the node read an older replica than the one ordered"),
+                    text -> failed(guest, order, BackupFailure.Kind.SOURCE, text, backup.at()));
+            return;
         }
         Backup kept = new Backup(
                 backup.id(),
@@ -124,7 +123,9 @@ final class BackupReports {
                 backup.took(),
                 StoredText.of(backup.engine()),
                 text(backup.remarks()));
-        return new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, made.target());
+        turn.decide(
+                Rule.OWN_REPORT,
+                new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, made.target()));
     }
 
     private static BackupEvent failed(
@@ -134,21 +135,32 @@ final class BackupReports {
     }
 
     /** A proof passes only if the report's kind and its verdict say so, of the backup that was ordered or of an older one if that was. */
-    private static BackupEvent filed(String guest, BackupOrder order, Proof proof, boolean isReportedProven) {
+    private static void file(Turn turn, String guest, BackupOrder order, Proof proof, boolean isReportedProven) {
         String id = isId(proof.backup()) ? proof.backup() : null;
         boolean isOrdered = id != null && (order.thorough() || id.startsWith(order.backup()));
         boolean isDoubtful = proof.verdict() == Proof.Verdict.PROVEN && !(isReportedProven && isOrdered);
-        Proof kept = new Proof(
-                isDoubtful ? Proof.Verdict.NOT_PROVEN : proof.verdict(),
-                id,
-                order.target(),
-                order.node(),
-                proof.dataAt(),
-                proof.at(),
-                Math.max(0, proof.bytes()),
-                proof.restoreTook(),
-                proof.answerTook(),
-                isDoubtful ? "the node's report does not fit the order" : text(proof.detail()));
-        return new BackupEvent.ProofFiled(guest, order.number(), order.commandId(), kept);
+        Function<String, Event> filed = detail -> new BackupEvent.ProofFiled(
+                guest,
+                order.number(),
+                order.commandId(),
+                new Proof(
+                        isDoubtful ? Proof.Verdict.NOT_PROVEN : proof.verdict(),
+                        id,
+                        order.target(),
+                        order.node(),
+                        proof.dataAt(),
+                        proof.at(),
+                        Math.max(0, proof.bytes()),
+                        proof.restoreTook(),
+                        proof.answerTook(),
+                        detail));
+        if (isDoubtful) {
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("proof-report-unfit", "the node's report does not fit the order"),
+                    filed);
+        } else {
+            turn.decide(Rule.OWN_REPORT, filed.apply(text(proof.detail())));
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
@@ -21,10 +22,11 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A person's request for a backup or a proof, from its answer to its order. The sentences are stored: never reword them. */
+/** A person's request for a backup or a proof, from its answer to its order. */
 public final class BackupRequests {
 
-    static final String RESTING = "its backups rest for an hour after an internal error; ask again then";
+    static final Reason RESTING =
+            Reason.of("backups-resting", "its backups rest for an hour after an internal error; ask again then");
 
     /** A request that has no order after so long is given up. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(30);
@@ -34,9 +36,13 @@ public final class BackupRequests {
     public static Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
         String name = guest.name();
         if (!BackupRules.isBackedUp(guest)) {
-            return Answer.no(name + " is not backed up; name a target with 'guest set " + name + " backup.to=TARGET'");
+            return Answer.no(Reason.of(
+                    "not-backed-up",
+                    "%s is not backed up; name a target with 'guest set %1$s backup.to=TARGET'",
+                    name));
         }
-        AtomicReference<Answer> answer = new AtomicReference<>(Answer.no(name + ": " + RESTING));
+        AtomicReference<Answer> answer =
+                new AtomicReference<>(Answer.no(Reason.of("about-guest", "%s: %s", name, RESTING)));
         if (!guest.backups().times().rests(turn.state().clock().now())) {
             BackupRules.attempt(turn, name, () -> answer.set(take(turn, guest, command)));
         }
@@ -48,87 +54,114 @@ public final class BackupRequests {
                 ? new BackupRequest(
                         BackupOrder.Kind.PROVE, command.id(), id == null ? null : id.toLowerCase(Locale.ROOT))
                 : new BackupRequest(BackupOrder.Kind.MAKE, command.id(), null);
-        String refusal = refusalOf(turn.state(), guest, request);
+        Reason refusal = refusalOf(turn.state(), guest, request);
         if (refusal != null) {
             return Answer.no(refusal);
         }
         turn.decide(
                 Rule.OPERATOR, new BackupEvent.BackupRequested(guest.name(), request, StoredText.of(command.who())));
         if (request.kind() == BackupOrder.Kind.PROVE) {
-            return Answer.yes("a backup of " + guest.name() + " is restored and tested");
+            return Answer.yes(Reason.of("proof-accepted", "a backup of %s is restored and tested", guest.name()));
         }
         if (StoppedBackup.isStopped(guest)) {
             StoppedBackup.ask(turn, guest);
         } else {
             replicateNow(turn, guest, command.id());
         }
-        return Answer.yes(guest.name() + " is replicated now, and then backed up to "
-                + guest.spec().backup().to());
+        return Answer.yes(Reason.of(
+                "backup-accepted",
+                "%s is replicated now, and then backed up to %s",
+                guest.name(),
+                guest.spec().backup().to()));
     }
 
-    private static String refusalOf(ClusterState state, GuestState guest, BackupRequest request) {
+    private static Reason refusalOf(ClusterState state, GuestState guest, BackupRequest request) {
         if (guest.removing()) {
-            return guest.name() + " is being removed";
+            return Reason.of("being-removed", "%s is being removed", guest.name());
         }
         if (BackupOrders.blockerOf(state) != null) {
-            return BackupOrders.blockerOf(state) + "; ask again when that is over";
+            return Reason.of("backups-blocked", "%s; ask again when that is over", BackupOrders.blockerOf(state));
         }
         if (guest.backups().request() != null) {
-            return "an earlier request for a backup or a proof of " + guest.name()
-                    + " is still open; ask again when it has ended";
+            return Reason.of(
+                    "request-open",
+                    "an earlier request for a backup or a proof of %s is still open; ask again when it has ended",
+                    guest.name());
         }
         return request.kind() == BackupOrder.Kind.MAKE
                 ? refusalOfBackup(state, guest)
                 : refusalOfProof(state, guest, request.backup());
     }
 
-    private static String refusalOfBackup(ClusterState state, GuestState guest) {
+    private static Reason refusalOfBackup(ClusterState state, GuestState guest) {
         String name = guest.name();
         if (guest.lastWriter() == null) {
-            return name + " has never run, so it has no data; start it with 'guest start " + name + "'";
+            return Reason.of("no-data", "%s has never run, so it has no data; start it with 'guest start %1$s'", name);
         }
-        String refusal = refusalOfSource(state, guest);
+        Reason refusal = refusalOfSource(state, guest);
         if (refusal != null) {
             return refusal;
         }
         if (guest.replication().isPaused()) {
-            return "the replication of " + name + " is paused, and a backup needs a new replica; run 'replicate resume "
-                    + name + "' first";
+            return Reason.of(
+                    "backup-needs-replication",
+                    "the replication of %s is paused, and a backup needs a new replica; run 'replicate resume %1$s' first",
+                    name);
         }
         return BackupNodes.receivers(state, guest).isEmpty()
-                ? "no node that gets replicas of " + name + " is live and in service; bring one back and ask again"
+                ? Reason.of(
+                        "no-receiver",
+                        "no node that gets replicas of %s is live and in service; bring one back and ask again",
+                        name)
                 : null;
     }
 
-    private static String refusalOfSource(ClusterState state, GuestState guest) {
+    private static Reason refusalOfSource(ClusterState state, GuestState guest) {
         String name = guest.name();
         if (guest.phase() instanceof GuestPhase.Running running) {
             String owner = running.runner().node();
             return state.node(owner).isLive()
                     ? null
-                    : name + " ran on " + owner + ", which is not live; ask again when it runs";
+                    : Reason.of(
+                            "backup-source-not-live",
+                            "%s ran on %s, which is not live; ask again when it runs",
+                            name,
+                            owner);
         }
         if (!StoppedBackup.isStopped(guest)) {
-            return name + " is neither running nor stopped; ask again when it is one of the two ('status' shows it)";
+            return Reason.of(
+                    "backup-source-changing",
+                    "%s is neither running nor stopped; ask again when it is one of the two ('status' shows it)",
+                    name);
         }
         return StoppedBackup.hasItsVolume(state, guest)
                 ? null
-                : name + " wrote last on " + guest.lastWriter().node() + ", which is not live or has lost that volume; "
-                        + "bring the node back or start the guest, and ask again";
+                : Reason.of(
+                        "backup-source-gone",
+                        "%s wrote last on %s, which is not live or has lost that volume; bring the node back "
+                                + "or start the guest, and ask again",
+                        name,
+                        guest.lastWriter().node());
     }
 
-    private static String refusalOfProof(ClusterState state, GuestState guest, String id) {
+    private static Reason refusalOfProof(ClusterState state, GuestState guest, String id) {
         if (id == null && guest.backups().recent().isEmpty()) {
-            return "the log knows no backup of " + guest.name() + " at "
-                    + guest.spec().backup().to() + "; make one with 'backup now " + guest.name()
-                    + "', or name one with --backup";
+            return Reason.of(
+                    "no-backup",
+                    "the log knows no backup of %s at %s; make one with 'backup now %1$s', or name one with --backup",
+                    guest.name(),
+                    guest.spec().backup().to());
         }
         if (id != null && !BackupReports.isId(id)) {
-            return "'" + StoredText.of(id)
-                    + "' is no id of a backup; give 4 to 64 hex digits, as 'backup list' shows them";
+            return Reason.of(
+                    "invalid-backup-id",
+                    "'%s' is no id of a backup; give 4 to 64 hex digits, as 'backup list' shows them",
+                    StoredText.of(id));
         }
-        String obstacle = BackupNodes.forProof(state, guest).obstacle();
-        return obstacle == null ? null : guest.name() + ": " + obstacle + "; 'status' shows the nodes";
+        Reason obstacle = BackupNodes.forProof(state, guest).obstacle();
+        return obstacle == null
+                ? null
+                : Reason.of("no-proof-now", "%s: %s; 'status' shows the nodes", guest.name(), obstacle);
     }
 
     private static void replicateNow(Turn turn, GuestState guest, String command) {
@@ -165,7 +198,10 @@ public final class BackupRequests {
             giveUp(
                     turn,
                     guest.name(),
-                    "no snapshot could be taken (" + BackupReports.text(dropped.reason()) + "); ask again");
+                    Reason.of(
+                            "backup-snapshot-failed",
+                            "no snapshot could be taken (%s); ask again",
+                            BackupReports.text(dropped.reason())));
         }
     }
 
@@ -182,7 +218,10 @@ public final class BackupRequests {
         } else if (StoppedBackup.isAwaited(wait)) {
             StoppedBackup.followUp(turn, guest, wait);
         } else if (!guest.isWanted() && guest.runners().isEmpty()) {
-            giveUp(turn, guest.name(), "the guest stopped before a snapshot was taken; ask again");
+            giveUp(
+                    turn,
+                    guest.name(),
+                    Reason.of("stopped-before-snapshot", "the guest stopped before a snapshot was taken; ask again"));
         }
     }
 
@@ -196,10 +235,13 @@ public final class BackupRequests {
     }
 
     /** Does nothing if there is no request. */
-    static void giveUp(Turn turn, String guest, String reason) {
+    static void giveUp(Turn turn, String guest, Reason reason) {
         BackupRequest request = turn.state().guests().get(guest).backups().request();
         if (request != null) {
-            turn.decide(Rule.BACKUP, new BackupEvent.BackupRequestGivenUp(guest, request.commandId(), reason));
+            turn.decide(
+                    Rule.BACKUP,
+                    reason,
+                    text -> new BackupEvent.BackupRequestGivenUp(guest, request.commandId(), text));
         }
     }
 }

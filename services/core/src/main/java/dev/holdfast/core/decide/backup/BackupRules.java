@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.backup;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
@@ -34,7 +35,7 @@ public final class BackupRules {
         }
         for (GuestState guest : backedUp(turn.state())) {
             if (guest.removing()) {
-                BackupOrders.cancel(turn, guest.name(), "the guest is removed");
+                BackupOrders.cancel(turn, guest.name(), Reason.of("backup-of-removed-guest", "the guest is removed"));
             } else if (turn.input().body() instanceof BackupReport report
                     && report.guest().equals(guest.name())) {
                 attempt(turn, guest.name(), () -> BackupReports.take(turn, guest, report));
@@ -61,10 +62,16 @@ public final class BackupRules {
             return;
         }
         if (next.backup() == null) {
-            BackupOrders.cancel(turn, known.name(), "the guest is no longer backed up");
+            BackupOrders.cancel(
+                    turn, known.name(), Reason.of("backups-turned-off", "the guest is no longer backed up"));
         } else if (!next.backup().to().equals(known.spec().backup().to())) {
             BackupOrders.cancel(
-                    turn, known.name(), "its target is " + next.backup().to() + " now");
+                    turn,
+                    known.name(),
+                    Reason.of(
+                            "backup-target-changed",
+                            "its target is %s now",
+                            next.backup().to()));
         }
     }
 

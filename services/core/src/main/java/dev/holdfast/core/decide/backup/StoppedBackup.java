@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Starts;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ReplicaReport;
@@ -18,7 +19,7 @@ import dev.holdfast.core.state.NodeState;
 
 /**
  * The snapshot for a requested backup of a stopped guest. Its last writer sends a final snapshot to one node, as for a move, but nothing
- * is promoted and a start does not wait. The sentences are stored: never reword them.
+ * is promoted and a start does not wait.
  */
 final class StoppedBackup {
 
@@ -78,15 +79,24 @@ final class StoppedBackup {
             BackupRequests.giveUp(
                     turn,
                     guest.name(),
-                    "its volume did not reach " + StoredText.of(failed.target()) + " ("
-                            + BackupReports.text(failed.reason()) + "); ask again");
+                    Reason.of(
+                            "volume-not-sent",
+                            "its volume did not reach %s (%s); ask again",
+                            StoredText.of(failed.target()),
+                            BackupReports.text(failed.reason())));
         }
     }
 
     /** A node that has restarted takes no order of its earlier incarnation. */
     static void followUp(Turn turn, GuestState guest, BackupWait wait) {
         if (!turn.state().node(wait.asked().node()).isActing(wait.asked().incarnation())) {
-            BackupRequests.giveUp(turn, guest.name(), wait.asked().node() + " is gone or has restarted; ask again");
+            BackupRequests.giveUp(
+                    turn,
+                    guest.name(),
+                    Reason.of(
+                            "writer-gone",
+                            "%s is gone or has restarted; ask again",
+                            wait.asked().node()));
         }
     }
 
@@ -110,7 +120,10 @@ final class StoppedBackup {
             BackupRequests.giveUp(
                     turn,
                     guest.name(),
-                    "its volume on " + wait.asked().node() + " is older than a replica; start it and ask again");
+                    Reason.of(
+                            "volume-older-than-replica",
+                            "its volume on %s is older than a replica; start it and ask again",
+                            wait.asked().node()));
             return;
         }
         turn.decide(Rule.OWN_REPORT, new GuestEvent.FinalSnapshotKnown(guest.name(), last));

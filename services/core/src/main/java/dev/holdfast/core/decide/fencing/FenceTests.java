@@ -8,6 +8,7 @@ import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.decide.membership.VoterSync;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.FenceEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
@@ -62,20 +63,26 @@ final class FenceTests {
     }
 
     /** Why an outlet that may be another node's must not be switched now; null if it may. */
-    static String obstacle(ClusterState state, NodeState node) {
+    static Reason obstacle(ClusterState state, NodeState node) {
         if (!node.isLive()) {
-            return node.name() + " is not live: the test must see it fall silent";
+            return Reason.of("test-needs-live-node", "%s is not live: the test must see it fall silent", node.name());
         }
         for (NodeState each : state.nodes().values()) {
             if (each.watchdog() != null && each.watchdog().trial() != null) {
-                return "the watchdog of " + each.name() + " is being tested: its reset would look like a loss of power";
+                return Reason.of(
+                        "watchdog-test-interferes",
+                        "the watchdog of %s is being tested: its reset would look like a loss of power",
+                        each.name());
             }
         }
         return state.settings().nodes().stream()
                 .map(state::node)
                 .filter(other -> !other.isLive() && (state.isVoter(other.name()) || other.mayRunWhatItNames()))
                 .findFirst()
-                .map(other -> other.name() + " is not live: an outlet that was never tested may belong to another node")
+                .map(other -> Reason.of(
+                        "test-needs-all-nodes",
+                        "%s is not live: an outlet that was never tested may belong to another node",
+                        other.name()))
                 .orElseGet(state::whyHalted);
     }
 
@@ -90,26 +97,40 @@ final class FenceTests {
     }
 
     private void moving() {
-        String obstacle =
-                test.incarnation().equals(node.incarnation()) ? obstacle(state, node) : name + " has restarted";
+        Reason obstacle = test.incarnation().equals(node.incarnation())
+                ? obstacle(state, node)
+                : Reason.of("node-restarted", "%s has restarted", name);
         List<String> staying = state.guests().values().stream()
                 .filter(guest -> guest.mayRunOn(name) || guest.isWanted() && guest.move() != null)
                 .map(GuestState::name)
                 .toList();
-        String behind = VoterSync.whyNeeded(state, name);
+        Reason behind = VoterSync.whyNeeded(state, name);
         if (obstacle != null) {
-            end(false, obstacle + ". Nothing was switched");
+            end(false, Reason.of("test-obstacle", "%s. Nothing was switched", obstacle));
         } else if (staying.isEmpty()
                 && behind == null
                 && Departure.holding(state, name).isEmpty()
-                && PowerCuts.order(turn, node, CutPurpose.TEST, List.of(level), "test of " + level.name())) {
-            advance(FenceTestStage.CUTTING, "no guest runs on " + name + "; " + level.device() + " is switched off");
+                && PowerCuts.order(
+                        turn,
+                        node,
+                        CutPurpose.TEST,
+                        List.of(level),
+                        Reason.of("test-cut", "test of %s", level.name()))) {
+            advance(
+                    FenceTestStage.CUTTING,
+                    Reason.of("test-cutting", "no guest runs on %s; %s is switched off", name, level.device()));
         } else if (isOverdue()) {
             end(
                     false,
-                    name + " was not ready to lose its power " + withinLimit()
-                            + (staying.isEmpty() ? "" : ": " + String.join(", ", staying) + " did not move")
-                            + (behind == null ? "" : ": " + behind) + ". Nothing was switched");
+                    Reason.of(
+                            "test-not-ready",
+                            "%s was not ready to lose its power %s%s%s. Nothing was switched",
+                            name,
+                            withinLimit(),
+                            staying.isEmpty()
+                                    ? ""
+                                    : Reason.of("guests-stayed", ": %s did not move", String.join(", ", staying)),
+                            behind == null ? "" : Reason.of("detail", ": %s", behind)));
         }
     }
 
@@ -120,9 +141,9 @@ final class FenceTests {
         }
         PowerCut off = node.fencing().off();
         if (off.proof() != null) {
-            advance(FenceTestStage.WATCHING, off.proof());
+            advance(FenceTestStage.WATCHING, Reason.of("power-read-off", "%s", off.proof()));
         } else {
-            fail("the power of " + name + " was not read as off: " + whyWithdrawn());
+            fail(Reason.of("not-read-off", "the power of %s was not read as off: %s", name, whyWithdrawn()));
         }
     }
 
@@ -146,52 +167,88 @@ final class FenceTests {
         long provenAt = node.fencing().off().provenAtOffset();
         boolean othersBeat = others().filter(NodeState::isLive).allMatch(other -> other.lastOffset() > provenAt);
         if (!test.incarnation().equals(node.incarnation()) || !node.isLive() && !isSilent()) {
-            fail(name + " stopped or restarted during the test, so its silence proves nothing");
+            fail(Reason.of(
+                    "test-interrupted",
+                    "%s stopped or restarted during the test, so its silence proves nothing",
+                    name));
         } else if (othersBeat && isSilent() && PowerRules.passed(state, test.since(), LEAST_OFF)) {
-            advance(FenceTestStage.SWITCHING_ON, name + " fell silent, and no other node did");
-            PowerOnRules.want(turn, node, "its test goes on");
+            advance(
+                    FenceTestStage.SWITCHING_ON,
+                    Reason.of("fell-silent-alone", "%s fell silent, and no other node did", name));
+            PowerOnRules.want(turn, node, Reason.of("test-goes-on", "its test goes on"));
         } else if (othersBeat
                 && PowerRules.beatsNow(turn, node)
                 && PowerRules.passed(state, test.since(), LevelVerification.STILL_BEATS)) {
-            refute(
-                    name + " still beats " + LevelVerification.STILL_BEATS.toSeconds()
-                            + " s after its outlets went off: has it another power supply, or is this another machine's outlet?");
+            refute(Reason.of(
+                    "still-sends-heartbeats",
+                    "%s still beats %s s after its outlets went off: has it another power supply, or is "
+                            + "this another machine's outlet?",
+                    name,
+                    LevelVerification.STILL_BEATS.toSeconds()));
         }
     }
 
     private void switchingOn() {
         PowerCut off = node.fencing().off();
         if (off == null && test.failure() != null) {
-            boolean asks = test.failure().endsWith("?");
-            end(false, test.failure() + (asks ? " Switched on again. The level is not used" : ". Switched on again"));
-        } else if (off == null) {
-            advance(FenceTestStage.REJOINING, name + " is switched on again");
-        } else if (off.leftOff() != null || isOverdue()) {
-            String seen = test.failure() == null ? name + " fell silent" : test.failure();
             end(
                     false,
-                    seen + (seen.endsWith("?") ? " " : ". ") + "The power may still be off: check " + level.device()
-                            + ", then run 'holdfast fence on " + name + "'");
+                    failureAsks()
+                            ? Reason.of(
+                                    "refuted-and-restored",
+                                    "%s Switched on again. The level is not used",
+                                    test.failure())
+                            : Reason.of("failed-and-restored", "%s. Switched on again", test.failure()));
+        } else if (off == null) {
+            advance(FenceTestStage.REJOINING, Reason.of("switched-on-again", "%s is switched on again", name));
+        } else if (off.leftOff() != null || isOverdue()) {
+            Object seen = test.failure() == null ? Reason.of("fell-silent", "%s fell silent", name) : test.failure();
+            end(
+                    false,
+                    Reason.of(
+                            "power-may-be-off",
+                            "%s%s The power may still be off: check %s, then run 'holdfast fence on %s'",
+                            seen,
+                            failureAsks() ? "" : ".",
+                            level.device(),
+                            name));
         }
+    }
+
+    private boolean failureAsks() {
+        return test.failure() != null && test.failure().endsWith("?");
     }
 
     /** A node that has lost only its network falls silent too, but comes back from the same boot. */
     private void rejoining() {
         if (node.isOfMachineBefore(test.incarnation())) {
-            end(false, "the machine of " + name + " was replaced during the test");
+            end(false, Reason.of("replaced-during-test", "the machine of %s was replaced during the test", name));
         } else if (node.incarnation().boot() > test.incarnation().boot()) {
             LevelVerification.judge(
-                    turn, name, level, LevelProof.TEST, "a test cut the power of " + name + " by it", false);
-            end(true, level.name() + " of " + name + " is tested and used from now on");
+                    turn,
+                    name,
+                    level,
+                    LevelProof.TEST,
+                    Reason.of("cut-by-test", "a test cut the power of %s by it", name),
+                    false);
+            end(true, Reason.of("test-passed", "%s of %s is tested and used from now on", level.name(), name));
         } else if (node.isLive()) {
-            String reason = name + " fell silent but did not boot again: does " + level.device() + " feed its network?";
+            Reason reason = Reason.of(
+                    "no-new-boot",
+                    "%s fell silent but did not boot again: does %s feed its network?",
+                    name,
+                    level.device());
             LevelVerification.judge(turn, name, level, LevelProof.NONE, reason, true);
-            end(false, reason + " The level is not used");
+            end(false, Reason.of("level-refuted", "%s The level is not used", reason));
         } else if (isOverdue()) {
             end(
                     false,
-                    name + " has not joined " + withinLimit() + " after it was switched on: "
-                            + "does it boot when its power returns, and start Holdfast?");
+                    Reason.of(
+                            "not-rejoined",
+                            "%s has not joined %s after it was switched on: does it boot when its power returns, "
+                                    + "and start Holdfast?",
+                            name,
+                            withinLimit()));
         }
     }
 
@@ -202,8 +259,18 @@ final class FenceTests {
                 .findFirst();
         other.ifPresent(silent -> refute(
                 isSilent()
-                        ? silent + " fell silent with " + name + ": " + level.device() + " may feed both"
-                        : silent + " fell silent, not " + name + ": " + level.device() + " belongs to " + silent));
+                        ? Reason.of(
+                                "outlet-shared",
+                                "%s fell silent with %s: %s may feed both",
+                                silent,
+                                name,
+                                level.device())
+                        : Reason.of(
+                                "wrong-outlet",
+                                "%s fell silent, not %s: %s belongs to %1$s",
+                                silent,
+                                name,
+                                level.device())));
         return other.isPresent();
     }
 
@@ -221,30 +288,36 @@ final class FenceTests {
         return PowerRules.passed(state, test.since(), STAGE_LIMIT);
     }
 
-    private static String withinLimit() {
-        return "within " + STAGE_LIMIT.toMinutes() + " min";
+    private static Reason withinLimit() {
+        return Reason.of("within-minutes", "within %s min", STAGE_LIMIT.toMinutes());
     }
 
     /** The level was seen to be wrong. */
-    private void refute(String reason) {
+    private void refute(Reason reason) {
         LevelVerification.judge(turn, name, level, LevelProof.NONE, reason, true);
         fail(reason);
     }
 
-    private void fail(String reason) {
+    private void fail(Reason reason) {
         turn.decide(
                 Rule.POWER_FENCING,
-                new FenceEvent.FenceTestAdvanced(name, test.commandId(), FenceTestStage.SWITCHING_ON, reason, true));
-        PowerOnRules.want(turn, node, "its test has failed");
+                reason,
+                text -> new FenceEvent.FenceTestAdvanced(
+                        name, test.commandId(), FenceTestStage.SWITCHING_ON, text, true));
+        PowerOnRules.want(turn, node, Reason.of("test-failed", "its test has failed"));
     }
 
-    private void advance(FenceTestStage stage, String news) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceTestAdvanced(name, test.commandId(), stage, news, false));
-    }
-
-    private void end(boolean passed, String result) {
+    private void advance(FenceTestStage stage, Reason news) {
         turn.decide(
                 Rule.POWER_FENCING,
-                new FenceEvent.FenceTestEnded(name, test.commandId(), level.name(), passed, result));
+                news,
+                text -> new FenceEvent.FenceTestAdvanced(name, test.commandId(), stage, text, false));
+    }
+
+    private void end(boolean passed, Reason result) {
+        turn.decide(
+                Rule.POWER_FENCING,
+                result,
+                text -> new FenceEvent.FenceTestEnded(name, test.commandId(), level.name(), passed, text));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.fencing;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
@@ -55,15 +56,15 @@ final class Fencers {
     }
 
     /** Why no answer is expected any more from the node that was asked then; null while one is. */
-    static String whyGivenUp(
+    static Reason whyGivenUp(
             ClusterState state, String by, Incarnation incarnation, Duration orderedAt, Duration limit) {
         NodeState node = state.node(by);
         if (!node.isLive() || !incarnation.equals(node.incarnation())) {
-            return by + "/" + incarnation + " is not live any more";
+            return Reason.of("fencer-gone", "%s/%s is not live any more", by, incarnation);
         }
         Duration wait = limit.plus(PowerRules.GRACE);
         return PowerRules.passed(state, orderedAt, wait)
-                ? by + " has not answered within " + wait.toSeconds() + " s"
+                ? Reason.of("fencer-timeout", "%s has not answered within %s s", by, wait.toSeconds())
                 : null;
     }
 }

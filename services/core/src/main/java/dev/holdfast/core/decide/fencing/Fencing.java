@@ -8,11 +8,11 @@ import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.decide.placement.SeenRule;
-import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
@@ -47,12 +47,15 @@ public final class Fencing implements Stage {
             case GuestReport.GuestStopped stopped -> {
                 confirmStart(turn, stopped);
                 boolean shutDown = stopped.shutDown() && !stopped.asked() && turn.state().hasRules(RulesVersion.V3);
-                if (dischargeReported(turn, stopped, shutDown ? Ending.ASKED : endingOf(turn, stopped), stopped.summary()) && shutDown) {
+                if (dischargeReported(
+                                turn, stopped, shutDown ? Ending.ASKED : endingOf(turn, stopped), proofOf(stopped))
+                        && shutDown) {
                     afterShutdown(turn, turn.state().guests().get(stopped.guest()), stopped.node());
                 }
             }
             case GuestReport.StartFailed failed -> {
-                boolean discharged = dischargeReported(turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, failed.summary());
+                boolean discharged = dischargeReported(
+                        turn, failed, failed.refused() ? Ending.REFUSED : Ending.FAILED, proofOf(failed));
                 if (discharged && failed.unready() && turn.state().hasRules(RulesVersion.V3)) {
                     ReadinessRules.passOver(turn, failed.guest(), failed.node());
                 }
@@ -65,6 +68,24 @@ public final class Fencing implements Stage {
             dischargeSuperseded(turn);
         }
         PowerRules.run(turn);
+    }
+
+    /** {@code LastFailures} reads the beginning of the sentence. */
+    private static Reason proofOf(GuestReport.GuestStopped report) {
+        Object[] values = {report.guest(), report.node(), report.epoch(), report.detail()};
+        return report.asked()
+                ? Reason.of("guest-stopped", "%s stopped on %s under epoch %s: %s", values)
+                : Reason.of("guest-ended", "%s ended by itself on %s under epoch %s: %s", values);
+    }
+
+    private static Reason proofOf(GuestReport.StartFailed report) {
+        return Reason.of(
+                "start-failed",
+                "%s did not start on %s under epoch %s: %s",
+                report.guest(),
+                report.node(),
+                report.epoch(),
+                report.reason());
     }
 
     /** What ended has run, even if the news of its start never came: its volume is the newest now. */
@@ -91,15 +112,15 @@ public final class Fencing implements Stage {
     }
 
     /** False if the report is about no possible runner. */
-    private static boolean dischargeReported(Turn turn, GuestReport report, Ending ending, String proof) {
+    private static boolean dischargeReported(Turn turn, GuestReport report, Ending ending, Reason proof) {
         GuestState guest = turn.state().guests().get(report.guest());
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
         if (guest != null && guest.runners().contains(runner)) {
             NodeState node = turn.state().node(report.node());
             // Rule D5: after a long cut, the report may be read before the next heartbeat.
             Duration sentAt = node.isDisarmed() && report.at().compareTo(node.sentAt()) > 0 ? report.at() : node.sentAt();
-            turn.decide(Rule.R8_POSSIBLE_RUNNERS, new GuestEvent.RunnerDischarged(
-                    guest.name(), runner, ending, sentAt, report.at(), proof));
+            turn.decide(Rule.R8_POSSIBLE_RUNNERS, proof, text -> new GuestEvent.RunnerDischarged(
+                    guest.name(), runner, ending, sentAt, report.at(), text));
             return true;
         }
         return false;
@@ -130,14 +151,23 @@ public final class Fencing implements Stage {
         List<Evidence> evidence = Testimony.of(turn.state(), node);
         Duration proven = Majority.provenByWitnesses(evidence.stream().map(Evidence::proven).toList());
         if (evidence.size() >= Majority.WITNESSES && proven.compareTo(needed) >= 0) {
-            fence(turn, node, Rule.R6_SILENCE, evidence, "silent since offset " + node.lastOffset() + "; "
-                    + witnesses(evidence) + " prove " + proven.toMillis() + " ms, needed " + needed.toMillis()
-                    + " ms");
+            fence(
+                    turn,
+                    node,
+                    Rule.R6_SILENCE,
+                    evidence,
+                    Reason.of(
+                            "node-silent",
+                            "silent since offset %s; %s prove %s ms, needed %s ms",
+                            node.lastOffset(),
+                            witnesses(evidence),
+                            proven.toMillis(),
+                            needed.toMillis()));
         }
     }
 
-    private static String witnesses(List<Evidence> evidence) {
-        return String.join(" and ", evidence.stream().map(Evidence::witness).toList());
+    private static Object witnesses(List<Evidence> evidence) {
+        return Reason.join(" and ", evidence.stream().map(Evidence::witness).toList());
     }
 
     /** An orderly stop leaves nothing to prove, unless the log itself is in doubt. */
@@ -148,11 +178,16 @@ public final class Fencing implements Stage {
     }
 
     /** Fences the present incarnation of the node, and discharges what ran there. */
-    static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, String proof) {
-        turn.decide(rule, evidence, new NodeEvent.NodeFenced(node.name(), node.incarnation(), proof));
+    static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, Reason proof) {
+        turn.decide(rule, evidence, proof, text -> new NodeEvent.NodeFenced(node.name(), node.incarnation(), text));
         Incarnation fenced = node.incarnation();
-        discharge(turn, node.name(), rule, runner -> !runner.incarnation().isNewerThan(fenced),
-                node.isDisarmed() ? null : node.sentAt(), node.name() + "/" + fenced + " is fenced");
+        discharge(
+                turn,
+                node.name(),
+                rule,
+                runner -> !runner.incarnation().isNewerThan(fenced),
+                node.isDisarmed() ? null : node.sentAt(),
+                Reason.of("incarnation-fenced", "%s/%s is fenced", node.name(), fenced));
     }
 
     /** R8: a newer incarnation of the node begins only when nothing of the older one runs (rule R1). */
@@ -161,19 +196,19 @@ public final class Fencing implements Stage {
             if (node.incarnation() != null && turn.state().hasRunnerBefore(node.name(), node.incarnation())) {
                 discharge(turn, node.name(), Rule.R1_INCARNATION,
                         runner -> node.incarnation().isNewerThan(runner.incarnation()),
-                        null, node.name() + " is " + node.incarnation() + " now");
+                        null, Reason.of("new-incarnation", "%s is %s now", node.name(), node.incarnation()));
             }
         }
     }
 
     private static void discharge(
             Turn turn, String node, Rule rule, Predicate<Runner> which, Duration sentAt,
-            String proof) {
+            Reason proof) {
         for (GuestState guest : turn.state().guestsOn(node)) {
             for (Runner runner : guest.runners()) {
                 if (runner.node().equals(node) && which.test(runner)) {
-                    turn.decide(rule, new GuestEvent.RunnerDischarged(
-                            guest.name(), runner, Ending.LOST, sentAt, null, proof));
+                    turn.decide(rule, proof, text -> new GuestEvent.RunnerDischarged(
+                            guest.name(), runner, Ending.LOST, sentAt, null, text));
                 }
             }
         }
@@ -186,21 +221,33 @@ public final class Fencing implements Stage {
             return;
         }
         NodeState node = turn.state().node(confirm.node());
-        String changed = SeenRule.refusalOf(turn.state(), command);
-        String refusal = changed != null ? changed : switch (node.liveness()) {
-            case ABSENT -> turn.state().isNode(confirm.node())
-                    ? confirm.node() + " has never beaten: it runs nothing"
-                    : Answer.noNode(turn.state(), confirm.node());
-            case LIVE -> confirm.node() + " beats: it is not off";
-            case FENCED -> confirm.node() + " is fenced already";
-            case SUSPECT, LAPSED, STOPPED -> null;
-        };
+        Reason changed = SeenRule.refusalOf(turn.state(), command);
+        Reason refusal = changed != null
+                ? changed
+                : switch (node.liveness()) {
+                    case ABSENT ->
+                        turn.state().isNode(confirm.node())
+                                ? Reason.of(
+                                        "confirm-of-absent-node",
+                                        "%s has never beaten: it runs nothing",
+                                        confirm.node())
+                                : Answer.noNode(turn.state(), confirm.node());
+                    case LIVE -> Reason.of("node-not-off", "%s beats: it is not off", confirm.node());
+                    case FENCED -> Reason.of("confirm-of-fenced-node", "%s is fenced already", confirm.node());
+                    case SUSPECT, LAPSED, STOPPED -> null;
+                };
         if (refusal == null) {
-            fence(turn, node, Rule.POWER_OFF, List.of(), command.who() + " confirms that the power is off");
+            fence(
+                    turn,
+                    node,
+                    Rule.POWER_OFF,
+                    List.of(),
+                    Reason.of("power-off-confirmed", "%s confirms that the power is off", command.who()));
             PowerOnRules.confirmedOff(turn, node, command.who());
         }
-        turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
-                command.id(), confirm.node(), refusal == null,
-                refusal == null ? confirm.node() + " counts as powered off" : refusal));
+        Answer answer = refusal == null
+                ? Answer.yes(Reason.of("counts-as-off", "%s counts as powered off", confirm.node()))
+                : Answer.no(refusal);
+        answer.give(turn, command.id(), confirm.node());
     }
 }

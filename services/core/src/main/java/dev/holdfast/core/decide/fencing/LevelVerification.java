@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.BmcId;
 import dev.holdfast.core.fence.FenceLevel;
@@ -40,7 +41,13 @@ final class LevelVerification {
             LevelState known = node.fencing().levels().get(level.name());
             if (turn.input().body() instanceof ClusterSettings
                     && !known.digest().equals(level.digest())) {
-                judge(turn, name, level, LevelProof.NONE, "its settings have changed", false);
+                judge(
+                        turn,
+                        name,
+                        level,
+                        LevelProof.NONE,
+                        Reason.of("level-changed", "its settings have changed"),
+                        false);
             } else if (known.fresh()
                     && PowerRules.passed(turn.state(), known.lastOn().loggedAt(), LevelState.FRESH_FOR)) {
                 turn.decide(Rule.POWER_FENCING, new FenceEvent.FenceLevelStale(name, level.name()));
@@ -91,10 +98,12 @@ final class LevelVerification {
         }
     }
 
-    static void judge(Turn turn, String node, FenceLevel level, LevelProof proof, String reason, boolean needsTest) {
+    static void judge(Turn turn, String node, FenceLevel level, LevelProof proof, Reason reason, boolean needsTest) {
         turn.decide(
                 Rule.POWER_FENCING,
-                new FenceEvent.FenceLevelJudged(node, level.name(), level.digest(), proof, reason, needsTest));
+                reason,
+                text -> new FenceEvent.FenceLevelJudged(
+                        node, level.name(), level.digest(), proof, text, needsTest, turn.keyOf(reason)));
     }
 
     /** A machine that named this BMC as its own names none now, so only earlier readings tell that the address went to another. */
@@ -136,23 +145,31 @@ final class LevelVerification {
         if (known.proof() == LevelProof.TEST || known.needsTest() || own == null || read.isEmpty()) {
             return;
         }
-        String doubt = read.stream()
+        Reason doubt = read.stream()
                 .filter(machine -> !BmcId.same(own, machine))
                 .findFirst()
                 .map(machine -> anotherMachine(state, name, level, machine))
                 .or(() -> owner(state, name, own)
-                        .map(twin -> "the BMCs of " + name + " and " + twin
-                                + " have the same GUID: only a test tells them apart"))
+                        .map(twin -> Reason.of(
+                                "same-bmc-guid",
+                                "the BMCs of %s and %s have the same GUID: only a test tells them apart",
+                                name,
+                                twin)))
                 .orElse(null);
-        String reason = doubt != null ? doubt : "it is " + name + "'s own BMC";
-        if (!reason.equals(known.reason())) {
+        Reason reason = doubt != null ? doubt : Reason.of("own-bmc", "it is %s's own BMC", name);
+        if (!turn.isSame(reason, known.reason(), known.reasonKey())) {
             judge(turn, name, level, doubt == null ? LevelProof.OWN_BMC : LevelProof.NONE, reason, false);
         }
     }
 
-    private static String anotherMachine(ClusterState state, String name, FenceLevel level, String machine) {
-        return level.name() + " of " + name + " answers as another machine: is " + level.address() + " the address of "
-                + owner(state, name, machine).orElse(name) + "?";
+    private static Reason anotherMachine(ClusterState state, String name, FenceLevel level, String machine) {
+        return Reason.of(
+                "other-machine",
+                "%s of %s answers as another machine: is %s the address of %s?",
+                level.name(),
+                name,
+                level.address(),
+                owner(state, name, machine).orElse(name));
     }
 
     /** The other node that names that BMC as its own. */
@@ -183,10 +200,14 @@ final class LevelVerification {
                 orderCheck(turn, node.name());
             }
         } else if (PowerRules.passed(state, known.offAt(), STILL_BEATS)) {
-            String reason = "its power was read as off while " + node.name() + " was running";
+            Reason reason =
+                    Reason.of("off-while-running", "its power was read as off while %s was running", node.name());
             judge(turn, node.name(), level, LevelProof.NONE, reason, true);
             if (off != null && off.wanted() == null && node.fencing().cut() == null) {
-                PowerOnRules.want(turn, node, level.name() + " may have switched off another machine");
+                PowerOnRules.want(
+                        turn,
+                        node,
+                        Reason.of("may-have-cut-another", "%s may have switched off another machine", level.name()));
             }
         }
     }

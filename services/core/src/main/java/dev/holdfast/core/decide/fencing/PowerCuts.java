@@ -8,6 +8,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;
@@ -37,11 +38,13 @@ final class PowerCuts {
 
     static void run(Turn turn, String name) {
         NodeState node = turn.state().node(name);
-        String reason = node.fencing().cut() == null ? null : whyVoid(turn.state(), node);
+        Reason reason = node.fencing().cut() == null ? null : whyVoid(turn.state(), node);
         if (reason != null) {
             turn.decide(
                     Rule.POWER_FENCING,
-                    new FenceEvent.FencingWithdrawn(name, node.fencing().cut().number(), reason, false));
+                    reason,
+                    text -> new FenceEvent.FencingWithdrawn(
+                            name, node.fencing().cut().number(), text, false));
         }
         fenceIfProven(turn, turn.state().node(name));
         repeatByHand(turn, turn.state().node(name));
@@ -55,12 +58,19 @@ final class PowerCuts {
         if (cut == null || !answers(report, cut)) {
             refuse(turn, node, report);
         } else if (!report.confirmedOff()) {
-            withdraw(turn, report, report.by() + " has no proof: " + report.detail());
+            withdraw(turn, report, Reason.of("no-proof", "%s has no proof: %s", report.by(), report.detail()));
         } else if (!cut.levels().contains(report.level())) {
-            withdraw(turn, report, report.by() + " used level '" + report.level() + "', which the order does not name");
+            withdraw(
+                    turn,
+                    report,
+                    Reason.of(
+                            "level-not-ordered",
+                            "%s used level '%s', which the order does not name",
+                            report.by(),
+                            report.level()));
         } else if (cut.purpose() != CutPurpose.TEST
                 && !node.fencing().levels().get(report.level()).isTested()) {
-            withdraw(turn, report, "level " + report.level() + " is not trusted any more");
+            withdraw(turn, report, Reason.of("level-not-trusted", "level %s is not trusted any more", report.level()));
         } else {
             turn.decide(
                     Rule.POWER_FENCING,
@@ -69,17 +79,18 @@ final class PowerCuts {
     }
 
     /** Gives an order, unless no node can be asked. */
-    static boolean order(Turn turn, NodeState node, CutPurpose purpose, List<FenceLevel> levels, String reason) {
+    static boolean order(Turn turn, NodeState node, CutPurpose purpose, List<FenceLevel> levels, Reason reason) {
         List<String> failed = tries(node, purpose).stream().map(CutOrder::by).toList();
         Optional<NodeState> fencer = Fencers.choose(turn.state(), node, levels, failed);
         List<Evidence> evidence = purpose == CutPurpose.FAILURE ? Testimony.of(turn.state(), node) : List.of();
         fencer.ifPresent(by -> turn.decide(
                 Rule.POWER_FENCING,
                 evidence,
-                new FenceEvent.FenceNode(
+                reason,
+                text -> new FenceEvent.FenceNode(
                         node.name(),
                         node.incarnation(),
-                        reason,
+                        text,
                         turn.state().decisions() + 1,
                         by.name(),
                         by.incarnation(),
@@ -99,21 +110,31 @@ final class PowerCuts {
                 && report.incarnation().equals(order.incarnation());
     }
 
-    private static void withdraw(Turn turn, FenceReport report, String reason) {
-        turn.decide(Rule.POWER_FENCING, new FenceEvent.FencingWithdrawn(report.node(), report.order(), reason, true));
+    private static void withdraw(Turn turn, FenceReport report, Reason reason) {
+        turn.decide(
+                Rule.POWER_FENCING,
+                reason,
+                text -> new FenceEvent.FencingWithdrawn(report.node(), report.order(), text, true));
     }
 
     /** A late proof fences nobody. It is still a reading of "off", and is held against the level if the node beats on. */
     private static void refuse(Turn turn, NodeState node, FenceReport report) {
         PowerCut off = NodeFencing.of(node).off();
         if (off == null || off.orders().stream().noneMatch(order -> answers(report, order))) {
-            PowerRules.refuse(turn, "nobody asked " + report.by() + " to cut the power of " + report.node());
+            PowerRules.refuse(
+                    turn,
+                    Reason.of("cut-not-ordered", "nobody asked %s to cut the power of %s", report.by(), report.node()));
             return;
         }
         PowerRules.refuse(
                 turn,
-                "order " + report.order() + " is closed"
-                        + (node.liveness() == FENCED ? ": " + node.name() + " is already fenced" : ""));
+                node.liveness() == FENCED
+                        ? Reason.of(
+                                "order-closed-by-fence",
+                                "order %s is closed: %s is already fenced",
+                                report.order(),
+                                node.name())
+                        : Reason.of("order-closed", "order %s is closed", report.order()));
         if (report.confirmedOff()
                 && report.incarnation().boot() == node.incarnation().boot()) {
             turn.observe(state -> FenceObservation.readAsOff(state, node.name(), report.level()));
@@ -121,20 +142,20 @@ final class PowerCuts {
     }
 
     /** F5. A test and a cut by hand are meant for a node that beats. */
-    private static String whyVoid(ClusterState state, NodeState node) {
+    private static Reason whyVoid(ClusterState state, NodeState node) {
         CutOrder cut = node.fencing().cut();
         if (!cut.incarnation().equals(node.incarnation())) {
-            return node.name() + " is " + node.incarnation() + " now";
+            return Reason.of("new-incarnation", "%s is %s now", node.name(), node.incarnation());
         }
         if (state.frozen() != null) {
-            return "the cluster is frozen";
+            return Reason.of("frozen", "the cluster is frozen");
         }
         if (cut.purpose() == CutPurpose.FAILURE && node.liveness() == FENCED) {
-            return node.name() + " is already fenced";
+            return Reason.of("already-fenced", "%s is already fenced", node.name());
         }
         if (cut.purpose() == CutPurpose.FAILURE
                 && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset())) {
-            return node.name() + " was heard from again";
+            return Reason.of("heard-again", "%s was heard from again", node.name());
         }
         Duration limit = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
         return Fencers.whyGivenUp(state, cut.by(), cut.byIncarnation(), cut.orderedAt(), limit);
@@ -151,7 +172,7 @@ final class PowerCuts {
                 && turn.state().frozen() == null
                 && answered.incarnation().equals(node.incarnation())
                 && node.lastOffset() <= off.provenAtOffset()) {
-            Fencing.fence(turn, node, Rule.POWER_OFF, List.of(), off.proof());
+            Fencing.fence(turn, node, Rule.POWER_OFF, List.of(), Reason.of("power-read-off", "%s", off.proof()));
         }
     }
 
@@ -169,13 +190,15 @@ final class PowerCuts {
                 && tries < MOST_ORDERS
                 && !levels.isEmpty()
                 && !turn.state().isHalted();
-        if (!mayRepeat || !order(turn, node, CutPurpose.BY_HAND, levels, "a person asked for it")) {
+        if (!mayRepeat
+                || !order(turn, node, CutPurpose.BY_HAND, levels, Reason.of("cut-repeated", "a person asked for it"))) {
             turn.decide(
                     Rule.POWER_FENCING,
-                    new FenceEvent.PowerLeftOff(
-                            node.name(),
-                            "no node read its power as off; if it did go off, run 'holdfast fence on " + node.name()
-                                    + "'"));
+                    Reason.of(
+                            "cut-unproven",
+                            "no node read its power as off; if it did go off, run 'holdfast fence on %s'",
+                            node.name()),
+                    text -> new FenceEvent.PowerLeftOff(node.name(), text));
         }
     }
 
@@ -203,7 +226,11 @@ final class PowerCuts {
                     node,
                     CutPurpose.FAILURE,
                     levels,
-                    "silent since offset " + node.lastOffset() + " for " + DurationText.of(patience) + " or more");
+                    Reason.of(
+                            "silent-too-long",
+                            "silent since offset %s for %s or more",
+                            node.lastOffset(),
+                            DurationText.of(patience)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.fencing;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.event.FenceEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
@@ -58,7 +59,13 @@ final class PowerOnRules {
         PowerOnOrder open = openOn(turn.state().node(report.node()));
         if (open == null || open.number() != report.order() || !open.by().equals(report.by())) {
             PowerRules.refuse(
-                    turn, report.by() + " has no open order " + report.order() + " to switch " + report.node() + " on");
+                    turn,
+                    Reason.of(
+                            "power-on-not-ordered",
+                            "%s has no open order %s to switch %s on",
+                            report.by(),
+                            report.order(),
+                            report.node()));
             return;
         }
         turn.decide(
@@ -67,17 +74,19 @@ final class PowerOnRules {
     }
 
     /** Has all that the orders for the node named switched on. */
-    static void want(Turn turn, NodeState node, String reason) {
+    static void want(Turn turn, NodeState node, Reason reason) {
         turn.decide(
                 Rule.POWER_FENCING,
-                new FenceEvent.PowerOnWanted(node.name(), node.fencing().off().levels(), reason));
+                reason,
+                text -> new FenceEvent.PowerOnWanted(
+                        node.name(), node.fencing().off().levels(), text));
     }
 
     /** The person may be working on the machine. */
     static void confirmedOff(Turn turn, NodeState node, String who) {
         NodeFencing fencing = NodeFencing.of(node);
         if (fencing.off() != null && fencing.off().openOn() == null && fencing.test() == null) {
-            leaveOff(turn, node, who + " confirmed that it is off");
+            leaveOff(turn, node, Reason.of("confirmed-off", "%s confirmed that it is off", who));
         }
     }
 
@@ -89,15 +98,15 @@ final class PowerOnRules {
         Duration after = state.settings().fencing().powerOnAfter();
         List<Duration> before = node.fencing().restoredAt();
         if (off.purpose() != CutPurpose.FAILURE) {
-            leaveOff(turn, node, "it was switched off by hand");
+            leaveOff(turn, node, Reason.of("cut-by-hand", "it was switched off by hand"));
         } else if (after.isZero()) {
-            leaveOff(turn, node, "powerOnAfter is never");
+            leaveOff(turn, node, Reason.of("power-on-never", "powerOnAfter is never"));
         } else if (PowerRules.passed(state, off.fencedAt(), after)) {
             if (before.size() == 2 && !PowerRules.passed(state, before.getFirst(), WINDOW)) {
-                leaveOff(turn, node, "it was switched on twice in the last hour");
+                leaveOff(turn, node, Reason.of("power-on-limit", "it was switched on twice in the last hour"));
             } else {
                 turn.observe(next -> FenceObservation.restoreCounted(next, node.name()));
-                want(turn, node, "it was fenced " + DurationText.of(after) + " ago");
+                want(turn, node, Reason.of("power-on-due", "it was fenced %s ago", DurationText.of(after)));
             }
         }
     }
@@ -113,14 +122,21 @@ final class PowerOnRules {
                 && off.leftOff() == null
                 && !state.settings().fencing().powerOnAfter().isZero();
         if (owed) {
-            want(turn, node, "order " + off.orders().getLast().number() + " may have left an outlet off");
+            want(
+                    turn,
+                    node,
+                    Reason.of(
+                            "outlet-left-off",
+                            "order %s may have left an outlet off",
+                            off.orders().getLast().number()));
         } else if (node.liveness() == Liveness.STOPPED && off.leftOff() == null && state.hasRules(RulesVersion.V3)) {
             turn.decide(
                     Rule.POWER_FENCING,
-                    new FenceEvent.PowerLeftOff(
-                            node.name(),
-                            "it was stopped in order; if it has no power, run 'holdfast fence on " + node.name()
-                                    + "'"));
+                    Reason.of(
+                            "left-off-after-stop",
+                            "it was stopped in order; if it has no power, run 'holdfast fence on %s'",
+                            node.name()),
+                    text -> new FenceEvent.PowerLeftOff(node.name(), text));
         } else if ((node.isLive() || off.leftOff() == null)
                 && PowerRules.passed(state, off.quietAt(), Silence.untilFenced(state, node))) {
             turn.observe(next -> FenceObservation.cutForgotten(next, node.name()));
@@ -135,11 +151,12 @@ final class PowerOnRules {
         Duration limit = levels(turn.state(), node).stream()
                 .map(level -> LevelSteps.longest(List.of(level)))
                 .reduce(Duration.ZERO, Duration::plus);
-        String reason = Fencers.whyGivenUp(turn.state(), open.by(), open.byIncarnation(), open.orderedAt(), limit);
+        Reason reason = Fencers.whyGivenUp(turn.state(), open.by(), open.byIncarnation(), open.orderedAt(), limit);
         if (reason != null) {
             turn.decide(
                     Rule.POWER_FENCING,
-                    new FenceEvent.PowerRestored(node.name(), open.number(), open.by(), false, reason));
+                    reason,
+                    text -> new FenceEvent.PowerRestored(node.name(), open.number(), open.by(), false, text));
         }
     }
 
@@ -151,7 +168,7 @@ final class PowerOnRules {
         }
         int tries = off.ons().size();
         if (tries >= MOST_TRIES) {
-            leaveOff(turn, node, MOST_TRIES + " tries to switch it on have failed");
+            leaveOff(turn, node, Reason.of("power-on-failed", "%s tries to switch it on have failed", MOST_TRIES));
         } else if (tries == 0 || PowerRules.passed(state, off.ons().getLast().orderedAt(), PAUSE.multipliedBy(tries))) {
             List<FenceLevel> levels = levels(state, node);
             Fencers.choose(
@@ -161,21 +178,22 @@ final class PowerOnRules {
                             off.ons().stream().map(PowerOnOrder::by).toList())
                     .ifPresent(by -> turn.decide(
                             Rule.POWER_FENCING,
-                            new FenceEvent.PowerOnNode(
+                            Reason.of("power-on-wanted", "%s", off.wanted()),
+                            text -> new FenceEvent.PowerOnNode(
                                     node.name(),
                                     state.decisions() + 1,
                                     by.name(),
                                     by.incarnation(),
                                     PowerRules.names(levels),
-                                    off.wanted())));
+                                    text)));
         }
     }
 
-    private static void leaveOff(Turn turn, NodeState node, String why) {
+    private static void leaveOff(Turn turn, NodeState node, Reason why) {
         turn.decide(
                 Rule.POWER_FENCING,
-                new FenceEvent.PowerLeftOff(
-                        node.name(), why + "; to switch it on, run 'holdfast fence on " + node.name() + "'"));
+                Reason.of("left-off", "%s; to switch it on, run 'holdfast fence on %s'", why, node.name()),
+                text -> new FenceEvent.PowerLeftOff(node.name(), text));
     }
 
     /** A cut that was never ordered leaves nothing to wait for. */

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.fencing;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.message.FenceCheck;
@@ -57,10 +58,11 @@ final class PowerRules {
                 && node.lastOffset() == turn.input().at().offset();
     }
 
-    static void refuse(Turn turn, String reason) {
+    static void refuse(Turn turn, Reason reason) {
         turn.decide(
                 Rule.R7_IGNORED,
-                new ClusterEvent.RecordRefused(
-                        turn.input().at().topic(), turn.input().at().offset(), reason));
+                reason,
+                text -> new ClusterEvent.RecordRefused(
+                        turn.input().at().topic(), turn.input().at().offset(), text));
     }
 }

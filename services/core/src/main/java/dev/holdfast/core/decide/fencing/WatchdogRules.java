@@ -5,7 +5,9 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.FencingChangeRule;
 import dev.holdfast.core.decide.membership.VoterSync;
 import dev.holdfast.core.decide.placement.Candidates;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.WatchdogEvent.WatchdogJudged;
 import dev.holdfast.core.event.WatchdogEvent.WatchdogTestBegun;
@@ -23,6 +25,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.function.Function;
 
 /**
  * The test of a watchdog device. The node is in maintenance from its begin to its end.
@@ -47,7 +50,7 @@ public final class WatchdogRules {
     private WatchdogRules() {}
 
     public static Answer answer(Turn turn, NodeState node, OperatorCommand command) {
-        String refusal = refusalOf(turn.state(), node);
+        Reason refusal = refusalOf(turn.state(), node);
         if (refusal != null) {
             return Answer.no(refusal);
         }
@@ -67,8 +70,11 @@ public final class WatchdogRules {
         if (!node.maintenance()) {
             turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceBegun(node.name()));
         }
-        return Answer.yes(
-                node.name() + " gives its guests away, then stops feeding " + device + ", which must reset it");
+        return Answer.yes(Reason.of(
+                "watchdog-test-begun",
+                "%s gives its guests away, then stops feeding %s, which must reset it",
+                node.name(),
+                device));
     }
 
     public static void run(Turn turn) {
@@ -84,44 +90,61 @@ public final class WatchdogRules {
         }
     }
 
-    private static String refusalOf(ClusterState state, NodeState node) {
+    private static Reason refusalOf(ClusterState state, NodeState node) {
         for (NodeState other : state.nodes().values()) {
             if (FencingChangeRule.busy(other) != null) {
-                return FencingChangeRule.busy(other) + "; wait until that is over";
+                return Reason.of("wait-for-power", "%s; wait until that is over", FencingChangeRule.busy(other));
             }
             if (trialOf(other) != null) {
-                return "the watchdog of " + other.name() + " is being tested; wait until that is over";
+                return Reason.of(
+                        "watchdog-test-under-way",
+                        "the watchdog of %s is being tested; wait until that is over",
+                        other.name());
             }
         }
         if (!node.isLive()) {
-            return node.name() + " is " + node.liveness().word() + "; only a live node can be tested";
+            return Reason.of(
+                    "watchdog-needs-live-node",
+                    "%s is %s; only a live node can be tested",
+                    node.name(),
+                    node.liveness().word());
         }
         if (!WatchdogDevice.isNamedBy(node.guardKind())) {
-            return node.name() + " has no watchdog device; set 'watchdog' in its node.yaml and restart it";
+            return Reason.of(
+                    "no-watchdog",
+                    "%s has no watchdog device; set 'watchdog' in its node.yaml and restart it",
+                    node.name());
         }
-        String obstacle = obstacleToReset(state);
+        Reason obstacle = obstacleToReset(state);
         if (obstacle != null) {
             return obstacle;
         }
         for (GuestState guest : state.guestsOn(node.name())) {
             Candidates others = Candidates.of(state, guest, node.name());
             if (guest.isWanted() && others.best() == null) {
-                return "no node can take " + guest.name() + ", so stop it first: "
-                        + String.join("; ", others.refused());
+                return Reason.of(
+                        "stop-guest-first",
+                        "no node can take %s, so stop it first: %s",
+                        guest.name(),
+                        Reason.join("; ", others.refused()));
             }
         }
         return null;
     }
 
     /** Why no machine may be lost on purpose now; null if one may. */
-    private static String obstacleToReset(ClusterState state) {
+    private static Reason obstacleToReset(ClusterState state) {
         if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
+            return Reason.of(
+                    "cluster-frozen",
+                    "the cluster is frozen: %s",
+                    state.frozen().reason());
         }
         return state.settings().voters().stream()
                 .filter(voter -> !state.node(voter).isLive())
                 .findFirst()
-                .map(voter -> voter + " is not live, and the test takes one more machine away")
+                .map(voter -> Reason.of(
+                        "watchdog-needs-all-voters", "%s is not live, and the test takes one more machine away", voter))
                 .orElse(null);
     }
 
@@ -133,9 +156,17 @@ public final class WatchdogRules {
         if (rebooted && trial.unfed() != null) {
             judgeReset(turn, node, trial);
         } else if (ended || !node.incarnation().equals(trial.incarnation())) {
-            abandon(turn, node, trial, node.name() + " stopped, restarted or lost its lease");
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    Reason.of("watchdog-test-interrupted", "%s stopped, restarted or lost its lease", node.name()));
         } else if (!node.maintenance()) {
-            abandon(turn, node, trial, "the maintenance of " + node.name() + " was turned off");
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    Reason.of("maintenance-turned-off", "the maintenance of %s was turned off", node.name()));
         } else if (!trial.ordered()) {
             awaitGuests(turn, node, trial, waited);
         } else {
@@ -146,7 +177,8 @@ public final class WatchdogRules {
     private static void awaitGuests(Turn turn, NodeState node, WatchdogTrial trial, Duration waited) {
         ClusterState state = turn.state();
         boolean empty = node.running().isEmpty() && state.guestsOn(node.name()).isEmpty();
-        String obstacle = empty ? obstacleToReset(state) : "guests are still on " + node.name();
+        Reason obstacle =
+                empty ? obstacleToReset(state) : Reason.of("guests-still-there", "guests are still on %s", node.name());
         obstacle = obstacle != null ? obstacle : VoterSync.whyNeeded(state, node.name());
         if (obstacle == null && node.isLive()) {
             turn.decide(
@@ -158,14 +190,25 @@ public final class WatchdogRules {
                     turn,
                     node,
                     trial,
-                    "after " + DurationText.of(MOVED_WITHIN) + " " + (obstacle == null ? "it is silent" : obstacle));
+                    Reason.of(
+                            "watchdog-test-timeout",
+                            "after %s %s",
+                            DurationText.of(MOVED_WITHIN),
+                            obstacle == null ? Reason.of("still-silent", "it is silent") : obstacle));
         }
     }
 
     private static void awaitReset(Turn turn, NodeState node, WatchdogTrial trial, Duration waited) {
         UnfedBeats unfed = trial.unfed();
         if (unfed == null && waited.compareTo(OBEYED_WITHIN) > 0) {
-            abandon(turn, node, trial, node.name() + " did not report that it stopped feeding; see its logs/node.log");
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    Reason.of(
+                            "still-feeding",
+                            "%s did not report that it stopped feeding; see its logs/node.log",
+                            node.name()));
         } else if (unfed != null
                 && unfed.lasted().compareTo(never(unfed, turn.state().settings().timing())) > 0) {
             judge(
@@ -173,14 +216,21 @@ public final class WatchdogRules {
                     node,
                     trial,
                     false,
-                    "no reset " + DurationText.of(unfed.lasted()) + " after the last feed; its timeout is "
-                            + DurationText.of(unfed.wd()));
+                    Reason.of(
+                            "no-reset",
+                            "no reset %s after the last feed; its timeout is %s",
+                            DurationText.of(unfed.lasted()),
+                            DurationText.of(unfed.wd())));
         } else if (waited.compareTo(BACK_WITHIN) > 0) {
             abandon(
                     turn,
                     node,
                     trial,
-                    node.name() + " fell silent and was not back after " + DurationText.of(BACK_WITHIN));
+                    Reason.of(
+                            "not-back-after-reset",
+                            "%s fell silent and was not back after %s",
+                            node.name(),
+                            DurationText.of(BACK_WITHIN)));
         }
     }
 
@@ -192,31 +242,52 @@ public final class WatchdogRules {
         Timing timing = turn.state().settings().timing();
         UnfedBeats unfed = trial.unfed();
         Duration limit = unfed.wd().plus(timing.margin());
-        String seen =
-                "the last heartbeat before the reset came " + DurationText.of(unfed.lasted()) + " after the last feed";
+        Reason seen = Reason.of(
+                "last-heartbeat-after-feed",
+                "the last heartbeat before the reset came %s after the last feed",
+                DurationText.of(unfed.lasted()));
         if (unfed.lasted().plus(timing.beat()).plus(WatchdogDevice.TIME_TO_KILL).compareTo(unfed.wd()) < 0) {
-            abandon(turn, node, trial, seen + ", too early for a timeout of " + DurationText.of(unfed.wd()));
+            abandon(
+                    turn,
+                    node,
+                    trial,
+                    Reason.of(
+                            "reset-too-early", "%s, too early for a timeout of %s", seen, DurationText.of(unfed.wd())));
         } else {
             judge(
                     turn,
                     node,
                     trial,
                     unfed.lasted().compareTo(limit) <= 0,
-                    seen + " (timeout " + DurationText.of(unfed.wd()) + ", limit " + DurationText.of(limit) + ")");
+                    Reason.of(
+                            "reset-measured",
+                            "%s (timeout %s, limit %s)",
+                            seen,
+                            DurationText.of(unfed.wd()),
+                            DurationText.of(limit)));
         }
     }
 
-    private static void judge(Turn turn, NodeState node, WatchdogTrial trial, boolean passed, String result) {
-        WatchdogVerdict verdict = new WatchdogVerdict(trial.device(), trial.incarnation(), passed, result);
-        end(turn, node, trial, new WatchdogJudged(node.name(), trial.commandId(), verdict, null));
+    private static void judge(Turn turn, NodeState node, WatchdogTrial trial, boolean passed, Reason result) {
+        end(
+                turn,
+                node,
+                trial,
+                result,
+                text -> new WatchdogJudged(
+                        node.name(),
+                        trial.commandId(),
+                        new WatchdogVerdict(trial.device(), trial.incarnation(), passed, text),
+                        null));
     }
 
-    private static void abandon(Turn turn, NodeState node, WatchdogTrial trial, String why) {
-        end(turn, node, trial, new WatchdogJudged(node.name(), trial.commandId(), null, why));
+    private static void abandon(Turn turn, NodeState node, WatchdogTrial trial, Reason why) {
+        end(turn, node, trial, why, text -> new WatchdogJudged(node.name(), trial.commandId(), null, text));
     }
 
-    private static void end(Turn turn, NodeState node, WatchdogTrial trial, WatchdogJudged judged) {
-        turn.decide(Rule.WATCHDOG, judged);
+    private static void end(
+            Turn turn, NodeState node, WatchdogTrial trial, Reason reason, Function<String, Event> judged) {
+        turn.decide(Rule.WATCHDOG, reason, judged);
         if (trial.ownsMaintenance() && node.maintenance()) {
             turn.decide(Rule.WATCHDOG, new NodeEvent.MaintenanceEnded(node.name()));
         }

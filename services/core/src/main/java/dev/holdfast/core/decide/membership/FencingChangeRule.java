@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.membership;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.fence.FencingSettingsRule;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
@@ -16,17 +17,20 @@ public final class FencingChangeRule {
     private FencingChangeRule() {}
 
     /** Why the power fencing of these settings does not come into force; null if it does. */
-    public static String refusalOf(ClusterState state, ClusterSettings next) {
+    public static Reason refusalOf(ClusterState state, ClusterSettings next) {
         List<Violation> violations =
                 next.fencing() == null ? List.of() : FencingSettingsRule.violations(next.fencing(), next.nodes());
         if (!violations.isEmpty()) {
-            return "fencing." + violations.getFirst();
+            return Reason.of("fencing-invalid", "fencing.%s", violations.getFirst());
         }
         for (NodeState node : state.nodes().values()) {
-            String busy = waitsForPower(node) ? node.name() + " is yet to be switched on" : busy(node);
+            Reason busy = waitsForPower(node)
+                    ? Reason.of("power-on-pending", "%s is yet to be switched on", node.name())
+                    : busy(node);
             if (busy != null
                     && !next.levelsOf(node.name()).equals(state.settings().levelsOf(node.name()))) {
-                return busy + ": its levels cannot change now; ask again when that is over";
+                return Reason.of(
+                        "levels-in-use", "%s: its levels cannot change now; ask again when that is over", busy);
             }
         }
         return null;
@@ -39,17 +43,28 @@ public final class FencingChangeRule {
     }
 
     /** What is under way for the power of that node; null if nothing is. */
-    public static String busy(NodeState node) {
+    public static Reason busy(NodeState node) {
         NodeFencing fencing = NodeFencing.of(node);
         if (fencing.test() != null) {
-            return "the test of " + fencing.test().level() + " of " + node.name() + " is under way";
+            return Reason.of(
+                    "fence-test-under-way",
+                    "the test of %s of %s is under way",
+                    fencing.test().level(),
+                    node.name());
         }
         if (fencing.cut() != null) {
-            return node.name() + " is being cut by " + fencing.cut().by();
+            return Reason.of(
+                    "cut-under-way",
+                    "%s is being cut by %s",
+                    node.name(),
+                    fencing.cut().by());
         }
         return fencing.off() != null && fencing.off().openOn() != null
-                ? node.name() + " is being switched on by "
-                        + fencing.off().openOn().by()
+                ? Reason.of(
+                        "power-on-under-way",
+                        "%s is being switched on by %s",
+                        node.name(),
+                        fencing.off().openOn().by())
                 : null;
     }
 }

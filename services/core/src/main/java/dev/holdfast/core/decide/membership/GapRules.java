@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.ClusterSettings;
@@ -19,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Measures how long the log stands still when it loses a voter, and raises the lease of profile quick after a longer gap.
@@ -61,7 +63,7 @@ public final class GapRules {
     }
 
     /** Why settings may not name that gap; null if they may. Nobody can claim a better one than the log has measured. */
-    static String refusalOf(ClusterState state, MeasuredGap named) {
+    static Reason refusalOf(ClusterState state, MeasuredGap named) {
         if (named == null
                 || state.settings() != null && named.equals(state.settings().gap())) {
             return null;
@@ -69,12 +71,15 @@ public final class GapRules {
         MeasuredGap measured = measured(state);
         return named.losses() <= measured.losses() && named.longest().compareTo(measured.longest()) >= 0
                 ? null
-                : "gap is " + numbers(named) + "; the log has measured " + numbers(measured)
-                        + ": set profile quick again";
+                : Reason.of(
+                        "gap-not-measured",
+                        "gap is %s; the log has measured %s: set profile quick again",
+                        numbers(named),
+                        numbers(measured));
     }
 
-    private static String numbers(MeasuredGap gap) {
-        return gap.longest().toMillis() + " ms in " + gap.losses() + " rehearsed losses";
+    private static Reason numbers(MeasuredGap gap) {
+        return Reason.of("gap", "%s ms in %s rehearsed losses", gap.longest().toMillis(), gap.losses());
     }
 
     static void run(Turn turn) {
@@ -141,12 +146,13 @@ public final class GapRules {
         if (lease.compareTo(settings.timing().lease()) <= 0) {
             return;
         }
-        String why = "the log stood still for " + DurationText.of(gap.longest()) + " when it lost a voter";
-        ClusterSettings next = settings.next(
-                        settings.version(), settings.timing().withLease(lease), "holdfast", why)
-                .withGap(gap);
-        if (SettingsRule.refusalOf(turn.state(), next) == null) {
-            turn.decide(Rule.LOG_GAP, new ClusterEvent.SettingsApplied(next));
+        Reason why = Reason.of(
+                "lease-raised", "the log stood still for %s when it lost a voter", DurationText.of(gap.longest()));
+        Function<String, ClusterSettings> next =
+                text -> settings.next(settings.version(), settings.timing().withLease(lease), "holdfast", text)
+                        .withGap(gap);
+        if (SettingsRule.refusalOf(turn.state(), next.apply(why.text())) == null) {
+            turn.decide(Rule.LOG_GAP, why, text -> new ClusterEvent.SettingsApplied(next.apply(text)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.membership;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.state.ClusterState;
@@ -15,16 +16,16 @@ final class MembershipRule {
     private MembershipRule() {}
 
     /** Why the nodes of these settings cannot follow those in force; null if they can. */
-    static String refusalOf(ClusterState state, ClusterSettings next) {
+    static Reason refusalOf(ClusterState state, ClusterSettings next) {
         List<NonVoter> before = state.settings().nonVoters();
         for (NonVoter node : next.nonVoters()) {
-            String refusal = before.contains(node) || hasMoved(node, before, next) ? null : refusalToAdd(state, node);
+            Reason refusal = before.contains(node) || hasMoved(node, before, next) ? null : refusalToAdd(state, node);
             if (refusal != null) {
                 return refusal;
             }
         }
         for (NonVoter node : before) {
-            String refusal = next.nonVoter(node.name()).isPresent() ? null : refusalToRemove(state, node.name());
+            Reason refusal = next.nonVoter(node.name()).isPresent() ? null : refusalToRemove(state, node.name());
             if (refusal != null) {
                 return refusal;
             }
@@ -37,47 +38,73 @@ final class MembershipRule {
         return address != null && address.equals(node.address()) && before.stream().anyMatch(was -> was.at(address).equals(node));
     }
 
-    private static String refusalOfAddresses(ClusterSettings next) {
+    private static Reason refusalOfAddresses(ClusterSettings next) {
         if (!next.nodes().containsAll(next.addresses().keySet())) {
-            return "addresses names " + next.addresses().keySet() + "; the nodes are " + next.nodes();
+            return Reason.of(
+                    "address-of-unknown-node",
+                    "addresses names %s; the nodes are %s",
+                    next.addresses().keySet(),
+                    next.nodes());
         }
         return Set.copyOf(next.addresses().values()).size() == next.addresses().size()
                 ? null
-                : "addresses is " + next.addresses() + "; give each node an address of its own";
+                : Reason.of(
+                        "address-shared", "addresses is %s; give each node an address of its own", next.addresses());
     }
 
     /** What a machine of that name promised is not known to another one, and nobody can tell their beats apart. */
-    private static String refusalToAdd(ClusterState state, NonVoter node) {
+    private static Reason refusalToAdd(ClusterState state, NonVoter node) {
         if (state.settings().nonVoter(node.name()).isPresent()) {
-            return node.name() + " is a node already; its id and its address are as when it was added";
+            return Reason.of(
+                    "node-exists",
+                    "%s is a node already; its id and its address are as when it was added",
+                    node.name());
         }
         return state.node(node.name()).liveness() == Liveness.ABSENT
                 ? null
-                : node.name() + " was a node of this cluster before, and was removed: take a name that was never used";
+                : Reason.of(
+                        "node-name-used",
+                        "%s was a node of this cluster before, and was removed: take a name that was never used",
+                        node.name());
     }
 
-    private static String refusalToRemove(ClusterState state, String name) {
+    private static Reason refusalToRemove(ClusterState state, String name) {
         NodeState node = state.node(name);
         if (node.mayRunWhatItNames()) {
-            return name + " is " + node.liveness().word() + ": stop it first ('node stop " + name
-                    + "'), or see to it that its machine has no power and say so ('fence confirm " + name + "')";
+            return Reason.of(
+                    "stop-node-first",
+                    "%s is %s: stop it first ('node stop %1$s'), or see to it that its machine has no power and say "
+                            + "so ('fence confirm %1$s')",
+                    name,
+                    node.liveness().word());
         }
         if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
+            return Reason.of("cluster-frozen", "the cluster is frozen: %s", state.frozen().reason());
         }
         if (state.suspended()) {
-            return "less than a majority of the voters is live: what is on the disk of " + name + " may be nowhere else";
+            return Reason.of(
+                    "no-quorum-for-removal",
+                    "less than a majority of the voters is live: what is on the disk of %s may be nowhere else",
+                    name);
         }
         for (GuestState guest : state.guests().values()) {
             if (guest.mayRunOn(name)) {
-                return guest.name() + " may still run on " + name;
+                return Reason.of("node-may-run-guest", "%s may still run on %s", guest.name(), name);
             }
             if (needs(guest, name)) {
-                return "the newest data of " + guest.name() + " is on " + name + ": start the node, or give the data up first "
-                        + "with 'guest accept-loss' or 'guest remove'";
+                return Reason.of(
+                        "node-has-newest-data",
+                        "the newest data of %s is on %s: start the node, or give the data up first with 'guest "
+                                + "accept-loss' or 'guest remove'",
+                        guest.name(),
+                        name);
             }
             if (!guest.removing() && guest.spec().replication().targets().contains(name)) {
-                return name + " is in replication.targets of " + guest.name() + ": name another node first with 'guest set'";
+                return Reason.of(
+                        "node-is-target",
+                        "%s is in replication.targets of %s: name another node first with 'guest set'",
+                        name,
+                        guest.name());
             }
         }
         return null;

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.membership;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
@@ -30,26 +31,32 @@ public final class NodeCommands {
         if (!node.draining()) {
             turn.decide(Rule.OPERATOR, new NodeEvent.NodeDraining(node.name(), node.incarnation()));
         }
-        return Answer.yes(node.name() + " gives its guests away");
+        return Answer.yes(Reason.of("drain-begun", "%s gives its guests away", node.name()));
     }
 
     /** Also of a node that is down: it is not to take guests when it comes back. */
     public static Answer beginMaintenance(Turn turn, NodeState node) {
         if (node.liveness() == Liveness.ABSENT) {
-            return Answer.no(node.name() + " has never beaten: it has no guests, and takes none");
+            return Answer.no(Reason.of(
+                    "maintenance-of-absent-node",
+                    "%s has never beaten: it has no guests, and takes none",
+                    node.name()));
         }
         if (!node.maintenance()) {
             turn.decide(Rule.OPERATOR, new NodeEvent.MaintenanceBegun(node.name()));
         }
-        return Answer.yes(node.name() + " gives its guests away, and takes none until its maintenance ends");
+        return Answer.yes(Reason.of(
+                "maintenance-begun",
+                "%s gives its guests away, and takes none until its maintenance ends",
+                node.name()));
     }
 
     public static Answer endMaintenance(Turn turn, NodeState node) {
         if (!node.maintenance()) {
-            return Answer.no(node.name() + " is not in maintenance");
+            return Answer.no(Reason.of("not-in-maintenance", "%s is not in maintenance", node.name()));
         }
         turn.decide(Rule.OPERATOR, new NodeEvent.MaintenanceEnded(node.name()));
-        return Answer.yes(node.name() + " takes guests again");
+        return Answer.yes(Reason.of("maintenance-ended", "%s takes guests again", node.name()));
     }
 
     /** A second word counts: who wanted to wait for every guest may have no time any more. */
@@ -60,12 +67,24 @@ public final class NodeCommands {
         if (node.shutdown() != policy) {
             turn.decide(Rule.OPERATOR, new NodeEvent.NodeShuttingDown(node.name(), node.incarnation(), policy));
         }
-        return Answer.yes(switch (policy) {
-            case FREEZE -> "the guests of " + node.name() + " stop, and start there again when it is back";
-            case MIGRATE -> node.name() + " gives its guests away, and waits for those that no node can take";
-            case FAILOVER, CONDITIONAL ->
-                node.name() + " gives its guests away; those that no node can take stop, and are recovered elsewhere";
-        });
+        return Answer.yes(
+                switch (policy) {
+                    case FREEZE ->
+                        Reason.of(
+                                "shutdown-freeze",
+                                "the guests of %s stop, and start there again when it is back",
+                                node.name());
+                    case MIGRATE ->
+                        Reason.of(
+                                "shutdown-migrate",
+                                "%s gives its guests away, and waits for those that no node can take",
+                                node.name());
+                    case FAILOVER, CONDITIONAL ->
+                        Reason.of(
+                                "shutdown-failover",
+                                "%s gives its guests away; those that no node can take stop, and are recovered elsewhere",
+                                node.name());
+                });
     }
 
     /**
@@ -73,7 +92,7 @@ public final class NodeCommands {
      * copy is not given up by the way: that is a word of its own.
      */
     public static Answer replace(Turn turn, NodeState node, String machine) {
-        String refusal = refusalToReplace(turn.state(), node, machine);
+        Reason refusal = refusalToReplace(turn.state(), node, machine);
         if (refusal != null) {
             return Answer.no(refusal);
         }
@@ -81,28 +100,42 @@ public final class NodeCommands {
         long boot = (Math.max(before, node.incarnation().boot()) / BOOTS_OF_A_MACHINE + 1)
                 * BOOTS_OF_A_MACHINE;
         turn.decide(Rule.R1_INCARNATION, new NodeEvent.NodeReplaced(node.name(), node.incarnation(), machine, boot));
-        return Answer.yes("machine " + machine + " is " + node.name() + " from now on, and begins as " + boot
-                + ".1; the one before never may again. It owns no guest that has data before it holds a copy of it");
+        return Answer.yes(Reason.of(
+                "node-replaced",
+                "machine %s is %s from now on, and begins as %s.1; the one before never may again. It owns no guest "
+                        + "that has data before it holds a copy of it",
+                machine,
+                node.name(),
+                boot));
     }
 
-    private static String refusalToReplace(ClusterState state, NodeState node, String machine) {
+    private static Reason refusalToReplace(ClusterState state, NodeState node, String machine) {
         if (node.liveness() == Liveness.ABSENT) {
-            return node.name() + " has never beaten: nothing of it is promised, and there is nothing to replace";
+            return Reason.of(
+                    "nothing-to-replace",
+                    "%s has never beaten: nothing of it is promised, and there is nothing to replace",
+                    node.name());
         }
         if (node.liveness() != Liveness.FENCED) {
-            return node.name() + " is " + node.liveness().word() + ", and only a node that is "
-                    + "fenced can be replaced: see to it that its machine has no power, then 'fence confirm "
-                    + node.name() + "'";
+            return Reason.of(
+                    "replace-needs-fence",
+                    "%s is %s, and only a node that is fenced can be replaced: see to it that its machine has no "
+                            + "power, then 'fence confirm %1$s'",
+                    node.name(),
+                    node.liveness().word());
         }
         if (node.replaced() != null && node.replaced().machine().equals(machine)) {
-            return "machine " + machine + " is " + node.name() + " already; it cannot take its own place";
+            return Reason.of(
+                    "same-machine", "machine %s is %s already; it cannot take its own place", machine, node.name());
         }
         if (state.frozen() != null) {
-            return "the cluster is frozen: " + state.frozen().reason();
+            return Reason.of("cluster-frozen", "the cluster is frozen: %s", state.frozen().reason());
         }
         if (state.suspended()) {
-            return "less than a majority of the voters is live: what is on the disk of " + node.name()
-                    + " may be nowhere else";
+            return Reason.of(
+                    "no-quorum-for-removal",
+                    "less than a majority of the voters is live: what is on the disk of %s may be nowhere else",
+                    node.name());
         }
         List<String> only = state.guests().values().stream()
                 .filter(guest -> !guest.removing() && !guest.lossAccepted() && isOnlyOn(guest, node.name()))
@@ -110,8 +143,11 @@ public final class NodeCommands {
                 .toList();
         return only.isEmpty()
                 ? null
-                : "no other node holds a copy of " + String.join(", ", only) + ": repair the machine, or give the data "
-                        + "up first with 'guest accept-loss' or 'guest remove'";
+                : Reason.of(
+                        "only-copy",
+                        "no other node holds a copy of %s: repair the machine, or give the data up first with 'guest "
+                                + "accept-loss' or 'guest remove'",
+                        String.join(", ", only));
     }
 
     /** Whether what the guest has is on that node and nowhere else. */
@@ -124,6 +160,6 @@ public final class NodeCommands {
     }
 
     private static Answer notLive(NodeState node) {
-        return Answer.no(node.name() + " is " + node.liveness().word());
+        return Answer.no(Reason.of("node-state", "%s is %s", node.name(), node.liveness().word()));
     }
 }

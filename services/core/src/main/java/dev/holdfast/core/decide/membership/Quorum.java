@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RaiseRules;
@@ -38,10 +39,12 @@ public final class Quorum implements Stage {
     }
 
     private static void onSettings(Turn turn, ClusterSettings settings) {
-        String refusal = SettingsRule.refusalOf(turn.state(), settings);
-        turn.decide(Rule.OPERATOR, refusal == null
-                ? new ClusterEvent.SettingsApplied(settings)
-                : new ClusterEvent.SettingsRefused(settings.version(), refusal));
+        Reason refusal = SettingsRule.refusalOf(turn.state(), settings);
+        if (refusal == null) {
+            turn.decide(Rule.OPERATOR, new ClusterEvent.SettingsApplied(settings));
+        } else {
+            turn.decide(Rule.OPERATOR, refusal, text -> new ClusterEvent.SettingsRefused(settings.version(), text));
+        }
     }
 
     /** The log states no version below 4, and none that is in force already. */
@@ -69,8 +72,14 @@ public final class Quorum implements Stage {
         if (frozen != null
                 && frozen.since().hasPassed(Silence.longest(state), state.nodes())
                 && state.settings().nodes().stream().allMatch(node -> isKnownSince(state, node, frozen))) {
-            turn.decide(Rule.R10_FREEZE, new ClusterEvent.ClusterThawed(
-                    "every node has beaten since or is fenced, and nothing from before can still run unseen"));
+            turn.decide(
+                    Rule.R10_FREEZE,
+                    Reason.of(
+                                    "log-sound",
+                                    "every node has sent a new heartbeat or is fenced, so no guest can be running unnoticed")
+                            .formerly(
+                                    "every node has beaten since or is fenced, and nothing from before can still run unseen"),
+                    text -> new ClusterEvent.ClusterThawed(text));
         }
     }
 
@@ -95,10 +104,15 @@ public final class Quorum implements Stage {
         cold = turn.state().coldStart();
         Duration wait = state.settings().coldStartWait();
         if (cold.noticed() && cold.returned().size() == voters) {
-            turn.decide(Rule.COLD_START, new ClusterEvent.ColdStartEnded("every voter is back"));
+            turn.decide(
+                    Rule.COLD_START,
+                    Reason.of("all-voters-back", "every voter is back"),
+                    text -> new ClusterEvent.ColdStartEnded(text));
         } else if (cold.noticed() && cold.since().hasPassed(wait, state.nodes())) {
-            turn.decide(Rule.COLD_START, new ClusterEvent.ColdStartEnded(
-                    "waited " + wait.toSeconds() + " s of log time"));
+            turn.decide(
+                    Rule.COLD_START,
+                    Reason.of("cold-start-timeout", "waited %s s of log time", wait.toSeconds()),
+                    text -> new ClusterEvent.ColdStartEnded(text));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.membership;
 import static dev.holdfast.core.decide.membership.RoleLayout.guests;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.RoleEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.roles.LeadingRole;
@@ -51,7 +52,7 @@ public final class RoleRules {
                         decider,
                         LeadingRole.DECISION_MAKER,
                         leader,
-                        "the loss of " + leader.name() + " is rehearsed");
+                        Reason.of("loss-rehearsed", "the loss of %s is rehearsed", leader.name()));
             }
         } else if (layout.hasRested()) {
             NodeState quieter = layout.quieterThan(leader);
@@ -75,7 +76,7 @@ public final class RoleRules {
                     decider,
                     LeadingRole.DECISION_MAKER,
                     leader,
-                    "it follows the controller; " + loads(decider, leader));
+                    Reason.of("follows-controller", "it follows the controller; %s", loads(decider, leader)));
         }
     }
 
@@ -89,12 +90,20 @@ public final class RoleRules {
         boolean left = holder != null && !holder.name().equals(from.name());
         boolean late = turn.state().clock().now().minus(move.begun()).compareTo(STEP_WITHIN) > 0;
         if (lost != null) {
-            end(turn, from, false, lost.name() + " is not live");
+            end(turn, from, false, Reason.of("node-not-live", "%s is not live", lost.name()));
         } else if (left && move.role() == LeadingRole.DECISION_MAKER) {
-            end(turn, from, holder.name().equals(move.to()), "the decision maker is on " + holder.name());
+            end(
+                    turn,
+                    from,
+                    holder.name().equals(move.to()),
+                    Reason.of("decision-maker-moved", "the decision maker is on %s", holder.name()));
         } else if (left && (late || layout.isWell())) {
             boolean gained = guests(holder) < guests(from);
-            end(turn, from, gained, "the controller and the log leaders are on " + holder.name());
+            end(
+                    turn,
+                    from,
+                    gained,
+                    Reason.of("controller-moved", "the controller and the log leaders are on %s", holder.name()));
             if (gained) {
                 gather(turn, RoleLayout.of(turn.state()));
             }
@@ -103,19 +112,27 @@ public final class RoleRules {
                     turn,
                     from,
                     false,
-                    "the " + move.role().words() + " did not move within " + STEP_WITHIN.toSeconds() + " s");
+                    Reason.of(
+                            "role-move-timeout",
+                            "the %s did not move within %s s",
+                            move.role().words(),
+                            STEP_WITHIN.toSeconds()));
         }
     }
 
-    private static String loads(NodeState from, NodeState to) {
-        return "guests: " + guests(from) + " on " + from.name() + ", " + guests(to) + " on " + to.name();
+    private static Reason loads(NodeState from, NodeState to) {
+        return Reason.of(
+                "guest-counts", "guests: %s on %s, %s on %s", guests(from), from.name(), guests(to), to.name());
     }
 
-    private static void move(Turn turn, NodeState from, LeadingRole role, NodeState to, String reason) {
-        turn.decide(Rule.ROLES, new RoleEvent.MoveRoles(from.name(), from.incarnation(), role, to.name(), reason));
+    private static void move(Turn turn, NodeState from, LeadingRole role, NodeState to, Reason reason) {
+        turn.decide(
+                Rule.ROLES,
+                reason,
+                text -> new RoleEvent.MoveRoles(from.name(), from.incarnation(), role, to.name(), text));
     }
 
-    private static void end(Turn turn, NodeState from, boolean moved, String result) {
-        turn.decide(Rule.ROLES, new RoleEvent.RolesMoveEnded(from.name(), moved, result));
+    private static void end(Turn turn, NodeState from, boolean moved, Reason result) {
+        turn.decide(Rule.ROLES, result, text -> new RoleEvent.RolesMoveEnded(from.name(), moved, text));
     }
 }

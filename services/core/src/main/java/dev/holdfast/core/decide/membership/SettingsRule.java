@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.membership;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;
@@ -29,68 +30,93 @@ public final class SettingsRule {
     }
 
     /** Why these settings do not come into force; null if they do. */
-    public static String refusalOf(ClusterState state, ClusterSettings next) {
+    public static Reason refusalOf(ClusterState state, ClusterSettings next) {
         if (next.disarmed() || state.plans().disarming() != null) {
-            return next.disarmed() ? "only the command 'disarm' disarms the cluster" : state.plans().underWay();
+            return next.disarmed()
+                    ? Reason.of("disarm-by-settings", "only the command 'disarm' disarms the cluster")
+                    : state.plans().underWay();
         }
         ClusterSettings current = state.settings();
-        String refusal = current == null ? null : refusalOfSuccessor(state, current, next);
+        Reason refusal = current == null ? null : refusalOfSuccessor(state, current, next);
         refusal = refusal != null ? refusal : FencingChangeRule.refusalOf(state, next);
-        return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), TimingRule.refusalOf(next.timing(), next.gap()));
+        return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), refusalOfTiming(next));
+    }
+
+    private static Reason refusalOfTiming(ClusterSettings next) {
+        String unsafe = TimingRule.refusalOf(next.timing(), next.gap());
+        return unsafe == null ? null : Reason.of("timing-unsafe", "%s", unsafe);
     }
 
     /** Why a node that runs those settings does not take these on, whoever says they are in force; null if it does. */
     public static String refusalByNode(ClusterSettings current, ClusterSettings next) {
-        String refusal = refusalOfAnother(current, next, true);
+        Reason refusal = refusalOfAnother(current, next, true);
         if (refusal == null && next.version() <= current.version()) {
-            refusal = "version " + current.version() + " is taken on already";
+            refusal = Reason.of("settings-taken-on", "version %s is taken on already", current.version());
         }
-        return refusal != null ? refusal : TimingRule.refusalOf(next.timing(), next.gap());
+        return refusal != null ? refusal.text() : TimingRule.refusalOf(next.timing(), next.gap());
     }
 
-    private static String refusalOfAnother(ClusterSettings current, ClusterSettings next, boolean mayBeginSigning) {
+    private static Reason refusalOfAnother(ClusterSettings current, ClusterSettings next, boolean mayBeginSigning) {
         if (!next.clusterId().equals(current.clusterId())) {
-            return "clusterId is " + next.clusterId() + "; this cluster is " + current.clusterId();
+            return Reason.of(
+                    "other-cluster-id", "clusterId is %s; this cluster is %s", next.clusterId(), current.clusterId());
         }
         if (!next.voters().equals(current.voters())) {
-            return "voters are fixed at init: " + current.voters();
+            return Reason.of("voters-fixed", "voters are fixed at init: %s", current.voters());
         }
         if (next.areRecordsSigned() != current.areRecordsSigned() && !(mayBeginSigning && next.areRecordsSigned())) {
-            return "whether records are signed is fixed at init: "
-                    + (current.areRecordsSigned() ? "they are, and nodeKeys is missing" : "they are not, and nodeKeys is given");
+            return Reason.of(
+                    "signing-fixed",
+                    "whether records are signed is fixed at init: %s",
+                    current.areRecordsSigned()
+                            ? Reason.of("keys-missing", "they are, and nodeKeys is missing")
+                            : Reason.of("keys-given", "they are not, and nodeKeys is given"));
         }
         return next.heartbeatTopicId().equals(current.heartbeatTopicId())
                 ? null
-                : "heartbeatTopicId is fixed at init: " + current.heartbeatTopicId();
+                : Reason.of(
+                        "heartbeat-topic-fixed", "heartbeatTopicId is fixed at init: %s", current.heartbeatTopicId());
     }
 
-    private static String refusalOfSuccessor(ClusterState state, ClusterSettings current, ClusterSettings next) {
-        String refusal = refusalOfAnother(current, next, BEGIN_SIGNING.equals(next.why()));
+    private static Reason refusalOfSuccessor(ClusterState state, ClusterSettings current, ClusterSettings next) {
+        Reason refusal = refusalOfAnother(current, next, BEGIN_SIGNING.equals(next.why()));
         if (refusal != null) {
             return refusal;
         }
         if (next.version() <= current.version()) {
-            return "it was made for version " + (next.version() - 1) + ", and version " + current.version() + " by "
-                    + current.who() + " is in force: look at it and ask again";
+            return Reason.of(
+                    "settings-outdated",
+                    "it was made for version %s, and version %s by %s is in force: look at it and ask again",
+                    next.version() - 1,
+                    current.version(),
+                    current.who());
         }
         return next.version() > current.version() + 1
-                ? "version " + current.version() + " is in force; the next one is " + (current.version() + 1)
+                ? Reason.of(
+                        "settings-version-skipped",
+                        "version %s is in force; the next one is %s",
+                        current.version(),
+                        current.version() + 1)
                 : either(refusalOfHaste(state, current), MembershipRule.refusalOf(state, next));
     }
 
-    private static String either(String refusal, String other) {
+    private static Reason either(Reason refusal, Reason other) {
         return refusal != null ? refusal : other;
     }
 
-    private static String refusalOfHaste(ClusterState state, ClusterSettings current) {
+    private static Reason refusalOfHaste(ClusterState state, ClusterSettings current) {
         return state.nodes().values().stream()
                 .filter(NodeState::mayRunWhatItNames)
                 .filter(node -> node.settingsVersion() != current.version())
                 .findFirst()
-                .map(node -> node.name() + " (" + node.liveness().word()
-                        + ") still runs version " + node.settingsVersion() + ", and version " + current.version()
-                        + " is in force: one change at a time; ask again when its beats say that it has taken it on, "
-                        + "or when it is fenced")
+                .map(node -> Reason.of(
+                        "settings-not-taken-on",
+                        "%s (%s) still runs version %s, and version %s is in force: one change at a time; ask again "
+                                + "when its beats say that it has taken it on, or when it is fenced",
+                        node.name(),
+                        node.liveness().word(),
+                        node.settingsVersion(),
+                        current.version()))
                 .orElse(null);
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.GuestReport;
@@ -27,11 +28,12 @@ public final class ActionRules {
     /** Gives the order, or returns the refusal. */
     public static Optional<Answer> order(Turn turn, OperatorCommand command, OperatorCommand.RequestAction request) {
         GuestState guest = turn.state().guests().get(request.guest());
-        String refusal = guest == null
-                ? "no guest '" + StoredText.of(request.guest()) + "'"
+        Reason refusal = guest == null
+                ? Reason.of("unknown-guest", "no guest '%s'", StoredText.of(request.guest()))
                 : refusal(turn.state(), guest, request);
         if (refusal != null || !ID.matcher(command.id()).matches()) {
-            return Optional.of(Answer.no(refusal == null ? "the command's id must be a UUID" : refusal));
+            return Optional.of(
+                    Answer.no(refusal == null ? Reason.of("id-not-uuid", "the command's id must be a UUID") : refusal));
         }
         Runner runner = runner(turn.state(), guest, request.action());
         turn.decide(
@@ -51,22 +53,26 @@ public final class ActionRules {
         return Optional.empty();
     }
 
-    private static String refusal(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
+    private static Reason refusal(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
         if (guest.spec().machine() == null && request.action() != GuestAction.LOG) {
-            return guest.name() + " is not a virtual machine";
+            return Reason.of("not-a-machine", "%s is not a virtual machine", guest.name());
         }
         if (request.action().hasViewer()
                 && (request.viewer() == null || !KEY.matcher(request.viewer()).matches())) {
-            return "viewer must be the SHA-256 of a public key, in hexadecimal";
+            return Reason.of("invalid-viewer", "viewer must be the SHA-256 of a public key, in hexadecimal");
         }
         Runner runner = runner(state, guest, request.action());
         if (runner == null) {
-            return guest.name() + " is not running";
+            return Reason.of("not-running", "%s is not running", guest.name());
         }
         return state.node(runner.node()).isLive()
                 ? null
-                : guest.name() + " is on " + runner.node() + ", which is "
-                        + state.node(runner.node()).liveness().word();
+                : Reason.of(
+                        "runner-not-live",
+                        "%s is on %s, which is %s",
+                        guest.name(),
+                        runner.node(),
+                        state.node(runner.node()).liveness().word());
     }
 
     /** The log of a guest that does not run is where it was started last. */
@@ -91,8 +97,8 @@ public final class ActionRules {
                 && !turn.state().answered().contains(report.command())) {
             turn.decide(
                     Rule.OWN_REPORT,
-                    new ClusterEvent.CommandAnswered(
-                            report.command(), guest.name(), report.done(), StoredText.of(report.detail())));
+                    Reason.of("action-reported", "%s", StoredText.of(report.detail())),
+                    text -> new ClusterEvent.CommandAnswered(report.command(), guest.name(), report.done(), text));
         }
     }
 }

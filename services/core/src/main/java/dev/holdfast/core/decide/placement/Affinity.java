@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
@@ -65,8 +66,8 @@ public final class Affinity {
     }
 
     /** The strict rule that keeps it from the node; null for none. Whether it is moving makes no difference. */
-    static String refusal(ClusterState state, GuestState guest, String node) {
-        String apart = refusalByApart(state, guest, node);
+    static Reason refusal(ClusterState state, GuestState guest, String node) {
+        Reason apart = refusalByApart(state, guest, node);
         if (apart != null || partners(state, guest, NodeRules::together).isEmpty()) {
             return apart;
         }
@@ -84,7 +85,7 @@ public final class Affinity {
      * A guest that leaves a live node, or keeps failing, may lead the others to one that takes them all. After the loss of a node,
      * some are better than none.
      */
-    private static String refusalToJoin(ClusterState state, GuestState guest, String node, GuestState leader) {
+    private static Reason refusalToJoin(ClusterState state, GuestState guest, String node, GuestState leader) {
         boolean failsThere = leader != null
                 && guest.attempts().tried().contains(place(leader))
                 && (guest.attempts().relocations() > 0
@@ -125,17 +126,17 @@ public final class Affinity {
     }
 
     /** Words a refusal by the rule apart. */
-    public static String beside(String node, GuestState other) {
-        return node + " has " + other.name() + " (rule apart)";
+    public static Reason beside(String node, GuestState other) {
+        return Reason.of("rule-apart", "%s has %s (rule apart)", node, other.name());
     }
 
     /** Words a refusal by the rule together. */
-    public static String notWith(String node, GuestState other) {
-        return node + " does not run " + other.name() + " (rule together)";
+    public static Reason notWith(String node, GuestState other) {
+        return Reason.of("rule-together", "%s does not run %s (rule together)", node, other.name());
     }
 
     /** A guest that is about to start again where its volume is keeps that node from newcomers. */
-    private static String refusalByApart(ClusterState state, GuestState guest, String node) {
+    private static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
         for (GuestState other : partners(state, guest, NodeRules::apart)) {
             boolean isExpected = other.isWanted()
                     && !guest.hasNewestVolumeOn(node)
@@ -150,32 +151,33 @@ public final class Affinity {
     }
 
     /** Why the node does not take all of its group that are wanted; null if it does. */
-    static String refusalOfGroup(ClusterState state, GuestState guest, String node) {
+    static Reason refusalOfGroup(ClusterState state, GuestState guest, String node) {
         long bytes = state.load(node).machineBytes();
         for (GuestState member :
                 group(state, guest).stream().filter(GuestState::isWanted).toList()) {
-            String refusal = refusalOfMember(state, member, node);
+            Reason refusal = refusalOfMember(state, member, node);
             if (refusal != null) {
-                return refusal + ", so " + member.name() + " cannot follow (rule together)";
+                return Reason.of(
+                        "partner-cannot-follow", "%s, so %s cannot follow (rule together)", refusal, member.name());
             }
             bytes += Candidates.takesRoomOn(member, node) ? 0 : member.machineBytes();
         }
         NodeReadiness readiness = state.node(node).readiness();
         return readiness != null && bytes > state.load(node).machineBytes() && bytes > readiness.memoryBytes()
-                ? node + " lacks the memory for all of them (rule together)"
+                ? Reason.of("no-memory-for-group", "%s lacks the memory for all of them (rule together)", node)
                 : null;
     }
 
-    private static String refusalOfMember(ClusterState state, GuestState member, String node) {
-        String refusal = Candidates.refusalApartFromMemory(state, member, node);
+    private static Reason refusalOfMember(ClusterState state, GuestState member, String node) {
+        Reason refusal = Candidates.refusalApartFromMemory(state, member, node);
         if (refusal == null
                 && member.lastWriter() != null
                 && !member.hasNewestVolumeOn(node)
                 && !member.replicas().containsKey(node)) {
-            return node + " holds no replica";
+            return Reason.of("no-replica", "%s holds no replica", node);
         }
         if (refusal == null && member.lacks().containsKey(node)) {
-            return node + " " + member.lacks().get(node);
+            return Reason.of("node-lacks", "%s %s", node, member.lacks().get(node));
         }
         return refusal != null ? refusal : refusalByApart(state, member, node);
     }
@@ -217,17 +219,26 @@ public final class Affinity {
     }
 
     /** The strict rule for which a guest has to leave the node that it runs on; null for none. */
-    public static String broken(ClusterState state, GuestState guest, String node) {
+    public static Reason broken(ClusterState state, GuestState guest, String node) {
         for (GuestState member : group(state, guest)) {
             if (member != guest && member.isWanted() && !member.spec().allows(node)) {
-                return "it must run together with " + member.name() + ", which is not allowed on " + node;
+                return Reason.of(
+                        "partner-not-allowed",
+                        "it must run together with %s, which is not allowed on %s",
+                        member.name(),
+                        node);
             }
             for (GuestState other :
                     member.isWanted() ? partners(state, member, NodeRules::apart) : List.<GuestState>of()) {
                 if (node.equals(place(other))
                         || other.isWanted() && other.spec().nodes().allowed().equals(List.of(node))) {
-                    return (member == guest ? "it" : "its partner " + member.name()) + " must run apart from "
-                            + other.name();
+                    return member == guest
+                            ? Reason.of("must-run-apart", "it must run apart from %s", other.name())
+                            : Reason.of(
+                                    "partner-must-run-apart",
+                                    "its partner %s must run apart from %s",
+                                    member.name(),
+                                    other.name());
                 }
             }
         }
@@ -236,7 +247,11 @@ public final class Affinity {
                 .filter(leader -> !place(leader).equals(node)
                         && (placedAt(leader) > placedAt(guest) || refusalOfGroup(state, guest, node) != null))
                 .findFirst()
-                .map(leader -> "it must run together with " + leader.name() + ", which is on " + place(leader))
+                .map(leader -> Reason.of(
+                        "partner-elsewhere",
+                        "it must run together with %s, which is on %s",
+                        leader.name(),
+                        place(leader)))
                 .orElse(null);
     }
 }

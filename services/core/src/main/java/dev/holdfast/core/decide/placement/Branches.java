@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.state.ClusterState;
@@ -23,7 +24,7 @@ final class Branches {
     static boolean drop(Turn turn, GuestState guest) {
         for (Branch branch : guest.replication().branches()) {
             NodeState node = turn.state().node(branch.node());
-            String why = whyDue(turn.state(), guest, branch);
+            Reason why = whyDue(turn.state(), guest, branch);
             boolean isNews = node.isLive() && !node.incarnation().toString().equals(branch.dropAsked());
             if (why != null && isNews && turn.state().frozen() == null) {
                 order(turn, guest, branch, why, branch.dropWhy() == null ? Rule.RETENTION : Rule.OPERATOR);
@@ -33,19 +34,19 @@ final class Branches {
         return false;
     }
 
-    static void order(Turn turn, GuestState guest, Branch branch, String why, Rule rule) {
+    static void order(Turn turn, GuestState guest, Branch branch, Reason why, Rule rule) {
         NodeState node = turn.state().node(branch.node());
-        turn.decide(rule, new GuestEvent.DropAside(
-                guest.name(), branch.epoch(), branch.node(), node.incarnation(), branch.aside(), why));
+        turn.decide(rule, why, text -> new GuestEvent.DropAside(
+                guest.name(), branch.epoch(), branch.node(), node.incarnation(), branch.aside(), text));
     }
 
-    private static String whyDue(ClusterState state, GuestState guest, Branch branch) {
+    private static Reason whyDue(ClusterState state, GuestState guest, Branch branch) {
         Duration keep = guest.spec().replication().keepDivergent();
         if (branch.dropWhy() != null) {
-            return branch.dropWhy();
+            return Reason.of("branch-drop-repeated", "%s", branch.dropWhy());
         }
         return keep != null && branch.since().hasPassed(keep, state.nodes())
-                ? "keepDivergent is " + DurationText.of(keep)
+                ? Reason.of("branch-expired", "keepDivergent is %s", DurationText.of(keep))
                 : null;
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.membership.RoleRules;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
@@ -18,9 +19,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 
 /**
  * The nodes a guest could go to, best first: not failed on before, freshest replica, then the node asked for, then the
@@ -28,7 +29,7 @@ import java.util.function.UnaryOperator;
  *
  * @param refusal why a node was refused; null if it was not
  */
-public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOperator<String> refusal) {
+public record Candidates(List<String> ranked, ClusterSettings settings, Function<String, Reason> refusal) {
 
     /** From this load on, a node comes after one that leads the log. */
     private static final double CROWDED = 0.8;
@@ -74,7 +75,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
     }
 
     /** Why the others were refused, in the order of the nodes. Worded only when asked for: that is a sentence for each node. */
-    public List<String> refused() {
+    public List<Reason> refused() {
         return settings.nodes().stream().map(refusal).filter(Objects::nonNull).toList();
     }
 
@@ -99,16 +100,20 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
     }
 
     /** Why the guest cannot be recovered there; null if it can. */
-    public static String refusalOf(ClusterState state, GuestState guest, String node) {
-        String refusal = refusalOfNode(state, guest, node);
+    public static Reason refusalOf(ClusterState state, GuestState guest, String node) {
+        Reason refusal = refusalOfNode(state, guest, node);
         if (refusal != null) {
             return refusal;
         }
         if (!guest.replicas().containsKey(node)) {
-            return node + " holds no replica";
+            return Reason.of("no-replica", "%s holds no replica", node);
         }
         if (guest.rollback().flatMap(guest::snapshot).filter(named -> !named.nodes().contains(node)).isPresent()) {
-            return node + " lacks the snapshot to roll back to; to start without it, run 'guest rollback " + guest.name() + " --cancel'";
+            return Reason.of(
+                    "no-rollback-snapshot",
+                    "%s lacks the snapshot to roll back to; to start without it, run 'guest rollback %s --cancel'",
+                    node,
+                    guest.name());
         }
         return runsOnLiveNode(state, guest) ? ReadinessRules.lack(state, guest, node) : null;
     }
@@ -118,8 +123,8 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
     }
 
     /** Why the node takes no guest, or not this one; null if it does. */
-    public static String refusalOfNode(ClusterState state, GuestState guest, String name) {
-        String refusal = refusalApartFromPool(state, guest, name);
+    public static Reason refusalOfNode(ClusterState state, GuestState guest, String name) {
+        Reason refusal = refusalApartFromPool(state, guest, name);
         return refusal != null ? refusal : refusalByPool(state.node(name));
     }
 
@@ -127,8 +132,8 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
      * Why a guest whose newest volume is on the node does not start there; null if it may. It does not come to the
      * pool, it is on it: only a faulted one keeps it from starting.
      */
-    public static String refusalToStay(ClusterState state, GuestState guest, String name) {
-        String refusal = refusalApartFromPool(state, guest, name);
+    public static Reason refusalToStay(ClusterState state, GuestState guest, String name) {
+        Reason refusal = refusalApartFromPool(state, guest, name);
         return refusal != null || !Pools.isFaulted(state.node(name)) ? refusal : refusalByPool(state.node(name));
     }
 
@@ -137,44 +142,49 @@ public record Candidates(List<String> ranked, ClusterSettings settings, UnaryOpe
         return refusalApartFromPool(state, guest, name) == null && refusalByPool(state.node(name)) != null;
     }
 
-    private static String refusalByPool(NodeState node) {
-        return node.poolTrouble() == null ? null : node.name() + "'s " + node.poolTrouble();
+    private static Reason refusalByPool(NodeState node) {
+        return node.poolTrouble() == null ? null : Reason.of("pool-unfit", "%s's %s", node.name(), node.poolTrouble());
     }
 
     /** As {@link #refusalOfNode}, for whoever counts the memory of machines and the rules between guests itself. */
-    static String refusalApartFromMemory(ClusterState state, GuestState guest, String name) {
-        String refusal = refusalApartFromPool(state, guest, name, false);
+    static Reason refusalApartFromMemory(ClusterState state, GuestState guest, String name) {
+        Reason refusal = refusalApartFromPool(state, guest, name, false);
         return refusal != null ? refusal : refusalByPool(state.node(name));
     }
 
-    private static String refusalApartFromPool(ClusterState state, GuestState guest, String name) {
+    private static Reason refusalApartFromPool(ClusterState state, GuestState guest, String name) {
         return refusalApartFromPool(state, guest, name, true);
     }
 
-    private static String refusalApartFromPool(ClusterState state, GuestState guest, String name, boolean countsMemory) {
+    private static Reason refusalApartFromPool(
+            ClusterState state, GuestState guest, String name, boolean countsMemory) {
         NodeState node = state.node(name);
         if (!state.isNode(name)) {
             return Answer.noNode(state, name);
         }
         if (!guest.spec().replication().isTarget(name)) {
-            return name + " is not in replication.targets " + guest.spec().replication().targets();
+            return Reason.of(
+                    "not-a-target",
+                    "%s is not in replication.targets %s",
+                    name,
+                    guest.spec().replication().targets());
         }
         if (node.liveness() != Liveness.LIVE) {
-            return name + " is " + node.liveness().word();
+            return Reason.of("node-state", "%s is %s", name, node.liveness().word());
         }
         if (node.closed() != null) {
-            return name + " is " + node.closed();
+            return Reason.of("node-closed", "%s is %s", name, node.closed());
         }
         if (!node.hasGuard()) {
-            return name + " has no guard";
+            return Reason.of("no-guard", "%s has no guard", name);
         }
         if (!guest.spec().nodes().allows(name)) {
-            return name + " is not among the nodes allowed";
+            return Reason.of("node-not-allowed", "%s is not among the nodes allowed", name);
         }
-        String lacking = countsMemory
+        Reason lacking = countsMemory
                 ? MachineHosting.refusal(state, guest, name)
                 : MachineHosting.refusalApartFromMemory(guest, node);
-        String refusal = lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
+        Reason refusal = lacking != null ? lacking : GuestLinks.refusal(guest.spec(), node);
         return refusal != null || !countsMemory ? refusal : Affinity.refusal(state, guest, name);
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.state.ClusterState;
@@ -88,7 +89,7 @@ public final class Corrections {
     private static void correct(Turn turn, GuestState guest) {
         ClusterState state = turn.state();
         String node = Affinity.place(guest);
-        String broken = Affinity.broken(state, guest, node);
+        Reason broken = Affinity.broken(state, guest, node);
         Candidates.of(state, guest, node).ranked().stream()
                 .filter(other -> broken != null || other.equals(guest.plan().home()))
                 .filter(other ->
@@ -96,14 +97,8 @@ public final class Corrections {
                 .findFirst()
                 .ifPresent(to -> turn.decide(
                         Rule.PLACEMENT,
-                        new GuestEvent.MoveBegun(
-                                guest.name(),
-                                new Move(
-                                        Move.Purpose.SWITCHOVER,
-                                        to,
-                                        false,
-                                        0,
-                                        broken != null ? broken : "it ran there before the drain",
-                                        false))));
+                        broken != null ? broken : Reason.of("back-after-drain", "it ran there before the drain"),
+                        text -> new GuestEvent.MoveBegun(
+                                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, false, 0, text, false))));
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.guest.RequestedState;
@@ -28,7 +29,8 @@ public final class Deletions {
     public static Answer answer(Turn turn, String name) {
         ClusterState state = turn.state();
         if (!name.matches("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")) {
-            return Answer.no("that is no name of a guest: it has 1 to 40 characters a-z, 0-9 or '-'");
+            return Answer.no(Reason.of(
+                    "invalid-guest-name", "that is no name of a guest: it has 1 to 40 characters a-z, 0-9 or '-'"));
         }
         GuestState guest = state.guests().get(name);
         String volume = guest == null
@@ -36,10 +38,12 @@ public final class Deletions {
                 : guest.spec().storageName();
         String owner = state.storage().names().guestOf(volume);
         if (!owner.equals(name)) {
-            return Answer.no(name + " was renamed to " + owner + ", and its data belongs to that guest");
+            return Answer.no(
+                    Reason.of("data-renamed", "%s was renamed to %s, and its data belongs to that guest", name, owner));
         }
         if (state.storage().deletions().size() + state.settings().nodes().size() > MOST_PENDING) {
-            return Answer.no("too much data waits to be deleted; start or remove the nodes that are off");
+            return Answer.no(Reason.of(
+                    "too-many-deletions", "too much data waits to be deleted; start or remove the nodes that are off"));
         }
         if (guest != null) {
             stopForGood(turn, guest);
@@ -50,8 +54,13 @@ public final class Deletions {
                     new StorageEvent.DeletionBegun(
                             name, volume, state.settings().nodes()));
         }
-        return Answer.yes((guest == null ? "the data of " + name : name + " is stopped and forgotten, and its data")
-                + " is deleted on every node; its backups stay");
+        return Answer.yes(
+                guest == null
+                        ? Reason.of("data-deleted", "the data of %s is deleted on every node; its backups stay", name)
+                        : Reason.of(
+                                "guest-and-data-deleted",
+                                "%s is stopped and forgotten, and its data is deleted on every node; its backups stay",
+                                name));
     }
 
     private static void stopForGood(Turn turn, GuestState guest) {

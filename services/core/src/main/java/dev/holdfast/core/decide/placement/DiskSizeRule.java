@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -12,7 +13,7 @@ public final class DiskSizeRule {
     private DiskSizeRule() {}
 
     /** Why the guest, null if it is new, cannot be changed so; null if it can. */
-    public static String refusalOf(GuestState known, GuestSpec next) {
+    public static Reason refusalOf(GuestState known, GuestSpec next) {
         if (known == null || known.spec().machine() == null || next.machine() == null) {
             return null;
         }
@@ -22,8 +23,12 @@ public final class DiskSizeRule {
                     .anyMatch(
                             old -> old.file().equals(disk.file()) && Objects.equals(old.sizeBytes(), disk.sizeBytes()));
             if (has != null && disk.sizeBytes() != null && disk.sizeBytes() < has && !stays) {
-                return "size " + ByteSizeText.of(disk.sizeBytes()) + " is less than the " + ByteSizeText.of(has)
-                        + " that disk " + disk.file() + " has; a disk can only grow";
+                return Reason.of(
+                        "disk-shrinks",
+                        "size %s is less than the %s that disk %s has; a disk can only grow",
+                        ByteSizeText.of(disk.sizeBytes()),
+                        ByteSizeText.of(has),
+                        disk.file());
             }
         }
         return null;

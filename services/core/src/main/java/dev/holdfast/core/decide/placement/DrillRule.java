@@ -1,6 +1,7 @@
 package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Answer;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.GuestFindings;
@@ -35,11 +36,11 @@ public final class DrillRule {
      *
      * @param maxLoss what each guest on it may lose; null for twice its replication interval, at least 10 s
      */
-    public static List<String> againstPulling(ClusterState state, NodeState node, Duration maxLoss) {
-        List<String> against = unwell(state);
+    public static List<Reason> againstPulling(ClusterState state, NodeState node, Duration maxLoss) {
+        List<Reason> against = unwell(state);
         for (GuestState guest : state.guestsOn(node.name())) {
             if (guest.spec().drill() != DrillPolicy.PULL) {
-                against.add(says(guest) + ": the node it runs on must not be pulled");
+                against.add(Reason.of("pull-forbidden", "%s: the node it runs on must not be pulled", says(guest)));
             }
             against.addAll(againstLosing(state, guest, node.name(), maxLoss));
         }
@@ -51,15 +52,18 @@ public final class DrillRule {
      *
      * @param maxLoss as in {@link #againstPulling}: what it would lose if something went wrong meanwhile
      */
-    public static List<String> againstMoving(ClusterState state, GuestState guest, Duration maxLoss) {
-        List<String> against = unwell(state);
+    public static List<Reason> againstMoving(ClusterState state, GuestState guest, Duration maxLoss) {
+        List<Reason> against = unwell(state);
         if (guest.spec().drill() == DrillPolicy.FORBIDDEN) {
             against.add(says(guest));
         }
         if (guest.phase() instanceof GuestPhase.Running running) {
             against.addAll(againstLosing(state, guest, running.runner().node(), maxLoss));
         } else {
-            against.add(guest.name() + (guest.move() != null ? " is moving" : " does not run"));
+            against.add(
+                    guest.move() != null
+                            ? Reason.of("guest-moving", "%s is moving", guest.name())
+                            : Reason.of("guest-down", "%s does not run", guest.name()));
         }
         return against;
     }
@@ -81,70 +85,92 @@ public final class DrillRule {
     }
 
     public static Answer answer(ClusterState state, NodeState node, Duration maxLoss) {
-        List<String> against = againstPulling(state, node, maxLoss);
+        List<Reason> against = againstPulling(state, node, maxLoss);
         if (!against.isEmpty()) {
-            return Answer.no("no drill: " + String.join("; ", against));
+            return Answer.no(Reason.of("drill-refused", "no drill: %s", Reason.join("; ", against)));
         }
-        List<String> lost = state.guestsOn(node.name()).stream()
-                .map(guest -> guest.name() + " loses about " + text(loss(state, guest).orElseThrow()))
+        List<Reason> lost = state.guestsOn(node.name()).stream()
+                .map(guest -> Reason.of(
+                        "drill-loss",
+                        "%s loses about %s",
+                        guest.name(),
+                        text(loss(state, guest).orElseThrow())))
                 .toList();
-        return Answer.yes("all is well, " + node.name() + " may lose its power: "
-                + (lost.isEmpty() ? "no guest runs there" : String.join(", ", lost)));
+        return Answer.yes(Reason.of(
+                "node-drill-allowed",
+                "all is well, %s may lose its power: %s",
+                node.name(),
+                lost.isEmpty() ? Reason.of("no-guests", "no guest runs there") : Reason.join(", ", lost)));
     }
 
     public static Answer answer(ClusterState state, GuestState guest, Duration maxLoss) {
-        List<String> against = againstMoving(state, guest, maxLoss);
+        List<Reason> against = againstMoving(state, guest, maxLoss);
         return against.isEmpty()
-                ? Answer.yes("all is well, " + guest.name() + " may move and move back")
-                : Answer.no("no drill: " + String.join("; ", against));
+                ? Answer.yes(Reason.of("guest-drill-allowed", "all is well, %s may move and move back", guest.name()))
+                : Answer.no(Reason.of("drill-refused", "no drill: %s", Reason.join("; ", against)));
     }
 
-    private static List<String> unwell(ClusterState state) {
-        List<String> unwell = new ArrayList<>();
+    private static List<Reason> unwell(ClusterState state) {
+        List<Reason> unwell = new ArrayList<>();
         Optional.ofNullable(state.plans().underWay()).ifPresent(unwell::add);
         if (state.frozen() != null) {
-            unwell.add("the cluster is frozen: " + state.frozen().reason());
+            unwell.add(Reason.of("cluster-frozen", "the cluster is frozen: %s", state.frozen().reason()));
         }
         if (state.coldStart() != null && state.coldStart().noticed()) {
-            unwell.add("the cluster is coming up after a cold start");
+            unwell.add(Reason.of("coming-up", "the cluster is coming up after a cold start"));
         }
         for (String name : state.settings().nodes()) {
             NodeState node = state.node(name);
             if (!node.isLive()) {
-                unwell.add(name + " is " + node.liveness().word());
+                unwell.add(Reason.of("node-state", "%s is %s", name, node.liveness().word()));
             } else if (!node.takesGuests()) {
-                unwell.add(name + " takes no guests: "
-                        + (node.whyNoGuests() == null ? "it has no guard" : node.whyNoGuests()));
+                unwell.add(Reason.of(
+                        "takes-no-guests",
+                        "%s takes no guests: %s",
+                        name,
+                        node.whyNoGuests() == null
+                                ? Reason.of("without-guard", "it has no guard")
+                                : node.whyNoGuests()));
             }
         }
         state.guests().values().stream()
                 .filter(guest -> guest.isWanted() && !GuestFindings.answers(guest))
-                .forEach(guest -> unwell.add(guest.name() + " does not answer"));
+                .forEach(guest -> unwell.add(Reason.of("guest-silent", "%s does not answer", guest.name())));
         return unwell;
     }
 
-    private static List<String> againstLosing(ClusterState state, GuestState guest, String node, Duration maxLoss) {
-        List<String> against = new ArrayList<>();
+    private static List<Reason> againstLosing(ClusterState state, GuestState guest, String node, Duration maxLoss) {
+        List<Reason> against = new ArrayList<>();
         if (!guest.isWanted()) {
-            against.add(guest.name() + " is not wanted running, so that nothing would recover it");
+            against.add(Reason.of(
+                    "not-wanted-running", "%s is not wanted running, so that nothing would recover it", guest.name()));
         }
         if (guest.move() != null) {
-            against.add(guest.name() + " is moving");
+            against.add(Reason.of("guest-moving", "%s is moving", guest.name()));
         }
         if (guest.replication().isPaused()) {
-            against.add(guest.name() + "'s replication is paused");
+            against.add(Reason.of("replication-paused", "%s's replication is paused", guest.name()));
         }
         Candidates others = Candidates.of(state, guest, node);
         if (others.best() == null) {
-            against.add("no other node can take " + guest.name() + " (" + String.join(", ", others.refused()) + ")");
+            against.add(Reason.of(
+                    "no-failover-node",
+                    "no other node can take %s (%s)",
+                    guest.name(),
+                    Reason.join(", ", others.refused())));
         }
         Duration limit = limit(guest, maxLoss);
         Optional<Duration> loss = loss(state, guest);
         if (loss.isEmpty()) {
-            against.add("no other node holds a copy of " + guest.name() + "'s present run");
+            against.add(
+                    Reason.of("no-current-replica", "no other node holds a copy of %s's present run", guest.name()));
         } else if (loss.get().compareTo(limit) > 0) {
-            against.add(guest.name() + "'s newest copy elsewhere is " + text(loss.get()) + " old, more than "
-                    + text(limit));
+            against.add(Reason.of(
+                    "replica-too-old",
+                    "%s's newest copy elsewhere is %s old, more than %s",
+                    guest.name(),
+                    text(loss.get()),
+                    text(limit)));
         }
         return against;
     }
@@ -167,8 +193,12 @@ public final class DrillRule {
         return (behind.isNegative() ? Duration.ZERO : behind).plus(state.settings().timing().beat());
     }
 
-    private static String says(GuestState guest) {
-        return guest.name() + "'s specification says drill: " + guest.spec().drill().name().toLowerCase(Locale.ROOT);
+    private static Reason says(GuestState guest) {
+        return Reason.of(
+                "drill-policy",
+                "%s's specification says drill: %s",
+                guest.name(),
+                guest.spec().drill().name().toLowerCase(Locale.ROOT));
     }
 
     private static String text(Duration duration) {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.UpsStatus;
@@ -17,7 +18,7 @@ final class GuestHolds {
     private GuestHolds() {}
 
     /** Why it does not start; null if it may. A move under way ends as it would have. */
-    static String ofStart(ClusterState state, GuestState guest) {
+    static Reason ofStart(ClusterState state, GuestState guest) {
         boolean isAllowed = guest.plan().released()
                 || guest.move() != null
                 || guest.replacement() != null
@@ -28,20 +29,21 @@ final class GuestHolds {
                 && !isAllowed
                 && state.plans().stop() == null
                 && !guest.plan().parked()) {
-            return "the cluster is disarmed; run 'arm', or 'guest start " + guest.name() + "'";
+            return Reason.of(
+                    "held-while-disarmed", "the cluster is disarmed; run 'arm', or 'guest start %s'", guest.name());
         }
         return ofPower(state, guest);
     }
 
     /** Why it stops; null if it runs on. */
-    static String ofRun(ClusterState state, GuestState guest) {
-        String power = ofPower(state, guest);
+    static Reason ofRun(ClusterState state, GuestState guest) {
+        Reason power = ofPower(state, guest);
         return power != null
                 ? power
                 : guest.spec().requires().stream()
                         .filter(name -> isAway(state, name, new HashSet<>()))
                         .findFirst()
-                        .map(name -> "it requires " + name)
+                        .map(name -> Reason.of("requires-guest", "it requires %s", name))
                         .orElse(null);
     }
 
@@ -64,9 +66,9 @@ final class GuestHolds {
                         || guest.spec().requires().stream().anyMatch(required -> isAway(state, required, seen)));
     }
 
-    private static String ofPower(ClusterState state, GuestState guest) {
+    private static Reason ofPower(ClusterState state, GuestState guest) {
         if (state.plans().stop() != null) {
-            return "the whole cluster is stopped";
+            return Reason.of("whole-cluster-stopped", "the whole cluster is stopped");
         }
         if (!guest.spec().stopOnBattery() || guest.lastWriter() == null) {
             return null;
@@ -79,7 +81,7 @@ final class GuestHolds {
                 .filter(host -> host.facts().ups() == UpsStatus.LOW
                         || host.facts().ups() == UpsStatus.BATTERY
                                 && host.hasLasted(state.clock().now()))
-                .map(_ -> node.name() + " runs on battery (stopOnBattery)")
+                .map(_ -> Reason.of("stop-on-battery", "%s runs on battery (stopOnBattery)", node.name()))
                 .orElse(null);
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestNetwork;
 import dev.holdfast.core.guest.GuestSpec;
@@ -29,12 +30,14 @@ public final class GuestLinks {
     private GuestLinks() {}
 
     /** Why no client would reach the guest on that node; null if nothing of that kind is known. */
-    public static String refusal(GuestSpec guest, NodeState node) {
+    public static Reason refusal(GuestSpec guest, NodeState node) {
         boolean namesAll = !node.interfaces().isEmpty() && node.interfaces().size() < MachineHost.MOST_INTERFACES;
         if (namesAll && guest.network() != null && find(node, guest.network().interfaceName()).isEmpty()) {
-            return node.name() + " has no interface " + guest.network().interfaceName();
+            return Reason.of("no-interface", "%s has no interface %s", node.name(), guest.network().interfaceName());
         }
-        return used(guest, node, carrier -> !carrier.isPresent()).map(name -> node.name() + " has no carrier on " + name).orElse(null);
+        return used(guest, node, carrier -> !carrier.isPresent())
+                .map(name -> Reason.of("no-carrier", "%s has no carrier on %s", node.name(), name))
+                .orElse(null);
     }
 
     /** What may be a mistake in the guest's address, by the networks of that node. The guest runs all the same. */

@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.DurationText;
@@ -29,14 +30,21 @@ public final class GuestMaintenance {
 
     private static Answer begin(Turn turn, GuestState guest, OperatorCommand command, Duration duration) {
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
-            return Answer.no("maintenance must last from 1 s to 7 days, not " + duration.toMillis() + " ms");
+            return Answer.no(Reason.of(
+                    "maintenance-duration",
+                    "maintenance must last from 1 s to 7 days, not %s ms",
+                    duration.toMillis()));
         }
         if (!turn.state().hasNodeTimers()) {
-            return Answer.no("the nodes have only just started; ask again in a moment");
+            return Answer.no(
+                    Reason.of("nodes-just-started", "the nodes have only just started; ask again in a moment"));
         }
         turn.decide(Rule.OPERATOR, begun(guest, command, duration));
-        return Answer.yes(guest.name() + " is in maintenance for " + DurationText.of(duration)
-                + ": its probe only reports, and the loss of its node is still failed over");
+        return Answer.yes(Reason.of(
+                "guest-maintenance-begun",
+                "%s is in maintenance for %s: its probe only reports, and the loss of its node is still failed over",
+                guest.name(),
+                DurationText.of(duration)));
     }
 
     private static SupervisionEvent begun(GuestState guest, OperatorCommand command, Duration duration) {
@@ -48,18 +56,23 @@ public final class GuestMaintenance {
     private static Answer end(Turn turn, GuestState guest, OperatorCommand command) {
         Supervision.Maintenance maintenance = guest.supervised().maintenance();
         if (maintenance == null) {
-            return Answer.yes(guest.name() + " is not in maintenance");
+            return Answer.yes(Reason.of("guest-not-in-maintenance", "%s is not in maintenance", guest.name()));
         }
         if (maintenance.silent()) {
             Duration within = guest.spec().probe().timing().startWithin();
             turn.decide(Rule.OPERATOR, begun(guest, command, within));
-            return Answer.yes(guest.name() + " does not answer yet: its maintenance ends in " + DurationText.of(within)
-                    + " (probe.startWithin), and it is restarted unless it answers by then");
+            return Answer.yes(Reason.of(
+                    "guest-maintenance-extended",
+                    "%s does not answer yet: its maintenance ends in %s (probe.startWithin), and it is "
+                            + "restarted unless it answers by then",
+                    guest.name(),
+                    DurationText.of(within)));
         }
         turn.decide(
                 Rule.OPERATOR,
-                new SupervisionEvent.GuestMaintenanceEnded(guest.name(), StoredText.of(command.who()) + " ended it"));
-        return Answer.yes("the maintenance of " + guest.name() + " is over");
+                Reason.of("ended-by", "%s ended it", StoredText.of(command.who())),
+                text -> new SupervisionEvent.GuestMaintenanceEnded(guest.name(), text));
+        return Answer.yes(Reason.of("guest-maintenance-ended", "the maintenance of %s is over", guest.name()));
     }
 
     /** Ends a maintenance whose time is over, and restarts a guest that hangs. False if there is none such. */
@@ -68,12 +81,15 @@ public final class GuestMaintenance {
         if (maintenance == null || turn.state().clock().now().compareTo(maintenance.until()) < 0) {
             return false;
         }
-        turn.decide(Rule.OPERATOR, new SupervisionEvent.GuestMaintenanceEnded(guest.name(), "its time is over"));
+        turn.decide(
+                Rule.OPERATOR,
+                Reason.of("time-over", "its time is over"),
+                text -> new SupervisionEvent.GuestMaintenanceEnded(guest.name(), text));
         if (maintenance.silent() && guest.isWanted() && guest.phase() instanceof GuestPhase.Running running) {
             turn.decide(
                     Rule.RESTART_POLICY,
-                    GuestEvent.StopGuest.of(
-                            guest.name(), running.runner(), true, "it does not answer at the end of its maintenance"));
+                    Reason.of("silent-after-maintenance", "it does not answer at the end of its maintenance"),
+                    text -> GuestEvent.StopGuest.of(guest.name(), running.runner(), true, text));
         }
         return true;
     }

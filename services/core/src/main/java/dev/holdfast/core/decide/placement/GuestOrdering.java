@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.state.ClusterState;
@@ -22,7 +23,7 @@ public final class GuestOrdering {
     private GuestOrdering() {}
 
     /** Why its start waits for other guests; null if it need not. */
-    static String awaited(ClusterState state, GuestState guest) {
+    static Reason awaited(ClusterState state, GuestState guest) {
         if (guest.spec().predecessors().isEmpty()) {
             return null;
         }
@@ -36,11 +37,16 @@ public final class GuestOrdering {
         if (silent.isEmpty()) {
             return null;
         }
-        return GuestPlan.STARTS_AFTER
-                + String.join(" and ", silent)
-                + (silent.size() == 1 ? " answers" : " answer")
-                + (Collections.disjoint(silent, guest.spec().requires())
-                        ? ", or after " + DurationText.of(guest.spec().afterLimit()) + " (afterLimit)"
+        return Reason.of(
+                GuestPlan.STARTS_AFTER,
+                "it starts after %s %s%s",
+                Reason.join(" and ", silent),
+                silent.size() == 1 ? Reason.of("one-answers", "answers") : Reason.of("all-answer", "answer"),
+                Collections.disjoint(silent, guest.spec().requires())
+                        ? Reason.of(
+                                "after-limit",
+                                ", or after %s (afterLimit)",
+                                DurationText.of(guest.spec().afterLimit()))
                         : "");
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
@@ -62,8 +63,10 @@ public final class GuestReports {
                     guest.name(), runner.node(), runner.epoch(), health.detail()));
             if (guest.requested() != RequestedState.IGNORED && guest.supervised().maintenance() == null
                     && turn.state().plans().disarming() == null) {
-                turn.decide(Rule.RESTART_POLICY, GuestEvent.StopGuest.of(
-                        guest.name(), runner, true, "it does not answer: " + health.detail()));
+                turn.decide(
+                        Rule.RESTART_POLICY,
+                        Reason.of("probe-failed", "it does not answer: %s", health.detail()),
+                        text -> GuestEvent.StopGuest.of(guest.name(), runner, true, text));
             }
             return;
         }
@@ -110,8 +113,10 @@ public final class GuestReports {
     /** It counts as running as before; nothing more is decided until it is over, or a person has looked at it. */
     private static void onStopFailed(Turn turn, GuestState guest, Runner runner, GuestReport.StopFailed failed) {
         if (guest.phase() instanceof GuestPhase.Stopping stopping && stopping.runner().equals(runner)) {
-            turn.decide(Rule.OWN_REPORT, new GuestEvent.GuestErrored(guest.name(),
-                    "it does not end on " + runner.node() + ": " + failed.reason(), runner));
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("stop-failed", "it does not end on %s: %s", runner.node(), failed.reason()),
+                    text -> new GuestEvent.GuestErrored(guest.name(), text, runner));
         }
     }
 
@@ -119,8 +124,10 @@ public final class GuestReports {
     private static void endMove(Turn turn, GuestState guest, Runner runner) {
         if (guest.move() != null) {
             String to = guest.move().to();
-            turn.decide(Rule.OWN_REPORT, new GuestEvent.MoveEnded(
-                    guest.name(), to == null || to.equals(runner.node()), "started on " + runner.node()));
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("started-on", "started on %s", runner.node()),
+                    text -> new GuestEvent.MoveEnded(guest.name(), to == null || to.equals(runner.node()), text));
         }
     }
 

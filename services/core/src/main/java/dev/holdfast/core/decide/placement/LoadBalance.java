@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.plan.BalancePolicy;
 import dev.holdfast.core.plan.HostState;
@@ -24,8 +25,9 @@ public final class LoadBalance {
     /** One move, with the imbalance before and after it in percent. Guests that must run together with it follow. */
     public record Step(String guest, String from, String to, long before, long after) {
 
-        public String cause() {
-            return "that lowers the imbalance of the load from " + before + " % to " + after + " %";
+        public Reason cause() {
+            return Reason.of(
+                    "lowers-imbalance", "that lowers the imbalance of the load from %s % to %s %", before, after);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MachineHost;
@@ -14,7 +15,7 @@ final class MachineHosting {
     private MachineHosting() {}
 
     /** What the node lacks; null for nothing, for a guest that is no machine, and while nothing is known of the node. */
-    static String refusal(ClusterState state, GuestState guest, String node) {
+    static Reason refusal(ClusterState state, GuestState guest, String node) {
         MachineSpec machine = guest.spec().machine();
         MachineHost host = state.node(node).host();
         if (machine == null || host == null) {
@@ -23,8 +24,8 @@ final class MachineHosting {
         GuestState counted = state.guests().get(guest.name());
         long own = counted != null && Candidates.takesRoomOn(counted, node) ? counted.machineBytes() : 0;
         long taken = state.load(node).machineBytes() - own;
-        String lacking = host.lacks(machine, taken);
-        return lacking == null ? null : node + " " + lacking;
+        Reason lacking = host.lacks(machine, taken);
+        return lacking == null ? null : Reason.of("node-lacks", "%s %s", node, lacking);
     }
 
     /**
@@ -51,9 +52,10 @@ final class MachineHosting {
     }
 
     /** What the node lacks, however much memory it has. */
-    static String refusalApartFromMemory(GuestState guest, NodeState node) {
+    static Reason refusalApartFromMemory(GuestState guest, NodeState node) {
         MachineSpec machine = guest.spec().machine();
-        String lacking = machine == null || node.host() == null ? null : node.host().lacks(machine, -machine.memoryBytes());
-        return lacking == null ? null : node.name() + " " + lacking;
+        Reason lacking =
+                machine == null || node.host() == null ? null : node.host().lacks(machine, -machine.memoryBytes());
+        return lacking == null ? null : Reason.of("node-lacks", "%s %s", node.name(), lacking);
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport;
 import dev.holdfast.core.mirror.Migration;
@@ -34,7 +35,10 @@ public final class Migrations {
     static boolean begin(Turn turn, GuestState guest, Runner source, String node) {
         if (guest.runners().size() > 1 || guest.liveCopies().contains(node)) {
             return NextStep.waits(
-                    turn, guest, "it moves to " + node + " once an earlier run is cleared away", List.of());
+                    turn,
+                    guest,
+                    Reason.of("earlier-run-remains", "it moves to %s once an earlier run is cleared away", node),
+                    List.of());
         }
         Runner target = new Runner(
                 node, turn.state().node(node).incarnation(), turn.state().epochs() + 1);
@@ -42,12 +46,18 @@ public final class Migrations {
     }
 
     /** Why a drain does not try again by itself. */
-    static Optional<String> failure(ClusterState state, GuestState guest, Runner runner) {
+    static Optional<Reason> failure(ClusterState state, GuestState guest, Runner runner) {
         return Optional.ofNullable(guest.migration())
                 .filter(last -> last.source().equals(runner) && last.failure() != null)
                 .filter(last -> isLive(state, last.target()) && !isGoingDown(state, runner))
-                .map(last -> "its " + last + "; run 'guest switchover " + guest.name()
-                        + "', with --cold to restart it there");
+                .map(last -> Reason.of(
+                        "migration-failed",
+                        "its live migration from %s to %s is given up: %s; run 'guest switchover %s', with "
+                                + "--cold to restart it there",
+                        last.source().node(),
+                        last.target().node(),
+                        last.failure(),
+                        guest.name()));
     }
 
     /** The next step of an open one; false if there is none. */
@@ -56,28 +66,37 @@ public final class Migrations {
         if (open.stage() != Stage.PREPARING && guest.runners().isEmpty()) {
             return chooseVolume(turn, guest, open);
         }
-        String obstacle = open.isBeforeSwitch() && open.failure() == null ? obstacle(turn.state(), guest, open) : null;
+        Reason obstacle = open.isBeforeSwitch() && open.failure() == null ? obstacle(turn.state(), guest, open) : null;
         return obstacle != null && giveUp(turn, guest, obstacle);
     }
 
-    private static String obstacle(ClusterState state, GuestState guest, Migration open) {
+    private static Reason obstacle(ClusterState state, GuestState guest, Migration open) {
         if (!guest.isWanted() || guest.move() == null || state.plans().stop() != null) {
-            return "it is no longer to move";
+            return Reason.of("move-dropped", "it is no longer to move");
         }
         if (!isLive(state, open.target())) {
-            return open.target().node() + " is gone";
+            return Reason.of("target-gone", "%s is gone", open.target().node());
         }
         if (!state.node(open.target().node()).takesGuests()) {
-            return open.target().node() + " takes no guests any more";
+            return Reason.of(
+                    "target-closed",
+                    "%s takes no guests any more",
+                    open.target().node());
         }
         if (open.stage() == Stage.COPYING) {
             return guest.runners().contains(open.target())
                     ? null
-                    : "it does not start on " + open.target().node();
+                    : Reason.of(
+                            "target-not-starting",
+                            "it does not start on %s",
+                            open.target().node());
         }
         return guest.phase() instanceof GuestPhase.Running
                 ? null
-                : "it no longer runs on " + open.source().node();
+                : Reason.of(
+                        "source-not-running",
+                        "it no longer runs on %s",
+                        open.source().node());
     }
 
     private static boolean isLive(ClusterState state, Runner runner) {
@@ -85,26 +104,33 @@ public final class Migrations {
     }
 
     /** Rule L3: once the target may have started, this only asks the source. */
-    private static boolean giveUp(Turn turn, GuestState guest, String why) {
+    private static boolean giveUp(Turn turn, GuestState guest, Reason why) {
         return guest.migration().stage() == Stage.PREPARING
                 ? stays(turn, guest, why, false)
-                : change(turn, guest, guest.migration().at(Stage.COPYING, why), null);
+                : fail(turn, guest, Stage.COPYING, why, null);
     }
 
     public static Answer cancel(Turn turn, GuestState guest, String who) {
         if (guest.move() == null || !(guest.phase() instanceof GuestPhase.Running running)) {
-            return Answer.no(guest.name() + " has no move that can be cancelled");
+            return Answer.no(Reason.of("no-move", "%s has no move that can be cancelled", guest.name()));
         }
         if (hasToLeave(turn.state(), guest.move(), running.runner())) {
-            return Answer.no(
-                    guest.name() + " has to leave " + running.runner().node() + "; see 'status' for the reason");
+            return Answer.no(Reason.of(
+                    "move-required",
+                    "%s has to leave %s; see 'status' for the reason",
+                    guest.name(),
+                    running.runner().node()));
         }
         if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
-            giveUp(turn, guest, "cancelled by " + who);
+            giveUp(turn, guest, Reason.of("cancelled-by", "cancelled by %s", who));
         } else {
-            turn.decide(Rule.OPERATOR, new GuestEvent.MoveEnded(guest.name(), false, "cancelled by " + who));
+            turn.decide(
+                    Rule.OPERATOR,
+                    Reason.of("cancelled-by", "cancelled by %s", who),
+                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
         }
-        return Answer.yes(guest.name() + " stays, unless it is switching over at this moment");
+        return Answer.yes(
+                Reason.of("move-cancelled", "%s stays, unless it is switching over at this moment", guest.name()));
     }
 
     static void hear(Turn turn, GuestState guest, MigrationReport report) {
@@ -119,7 +145,7 @@ public final class Migrations {
                 stays(
                         turn,
                         guest,
-                        String.valueOf(report.reason()),
+                        Reason.of("migration-refused", "%s", report.reason()),
                         report.outcome() == MigrationReport.Outcome.IMPOSSIBLE);
             } else if (open.stage() == Stage.PREPARING) {
                 startTarget(turn, guest, open);
@@ -135,7 +161,7 @@ public final class Migrations {
                 || open.doubted()
                 || !guest.isMirroredOn(open.target().node())
                 || !guest.runners().equals(List.of(open.source()))) {
-            stays(turn, guest, "nothing may start at present", false);
+            stays(turn, guest, Reason.of("no-start-now", "nothing may start at present"), false);
             return;
         }
         change(turn, guest, open.at(Stage.COPYING, null), null);
@@ -155,7 +181,8 @@ public final class Migrations {
             if (guest.move() != null) {
                 turn.decide(
                         Rule.OWN_REPORT,
-                        new GuestEvent.MoveEnded(guest.name(), true, "migrated live to " + runner.node()));
+                        Reason.of("migrated", "migrated live to %s", runner.node()),
+                        text -> new GuestEvent.MoveEnded(guest.name(), true, text));
             }
         }
     }
@@ -164,28 +191,30 @@ public final class Migrations {
     static void afterMirror(Turn turn, GuestState guest, Mirror mirror) {
         Migration open = guest.migration();
         if (open != null && open.stage() == Stage.COPYING && !mirror.takesWrites()) {
-            stays(turn, guest, mirror.toString(), false);
+            stays(turn, guest, mirror.description(), false);
         } else if (open != null && open.stage() == Stage.SWITCHED && mirror.stage() != Mirror.Stage.SYNCING) {
             change(turn, guest, open.at(Stage.ENDED, null), open.target().node());
         }
     }
 
     /** The source has not handed over, and never will. A machine that has to leave is restarted elsewhere. */
-    private static boolean stays(Turn turn, GuestState guest, String reported, boolean isImpossible) {
+    private static boolean stays(Turn turn, GuestState guest, Reason reported, boolean isImpossible) {
         Migration open = guest.migration();
-        String why = open.failure() == null ? reported : open.failure();
-        change(turn, guest, open.at(Stage.ENDED, why), open.source().node());
+        Reason why = open.failure() == null ? reported : Reason.of("migration-given-up", "%s", open.failure());
+        fail(turn, guest, Stage.ENDED, why, open.source().node());
         stopTarget(turn, guest);
         Move move = guest.move();
         if (move != null) {
             boolean leaves = isImpossible && !move.onlyLive() && open.failure() == null
                     || hasToLeave(turn.state(), move, open.source());
-            turn.decide(
-                    Rule.PLACEMENT,
-                    leaves
-                            ? new GuestEvent.MoveBegun(
-                                    guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false))
-                            : new GuestEvent.MoveEnded(guest.name(), false, why));
+            if (leaves) {
+                turn.decide(
+                        Rule.PLACEMENT,
+                        new GuestEvent.MoveBegun(
+                                guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false)));
+            } else {
+                turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+            }
         }
         return true;
     }
@@ -203,8 +232,9 @@ public final class Migrations {
         if (guest.runners().contains(guest.migration().target())) {
             turn.decide(
                     Rule.PLACEMENT,
-                    GuestEvent.StopGuest.of(
-                            guest.name(), guest.migration().target(), false, "its live migration is given up"));
+                    Reason.of("migration-target-stopped", "its live migration is given up"),
+                    text -> GuestEvent.StopGuest.of(
+                            guest.name(), guest.migration().target(), false, text));
         }
     }
 
@@ -222,16 +252,33 @@ public final class Migrations {
             return NextStep.waits(
                     turn,
                     guest,
-                    "its newest volume is on " + String.join(" and ", holders) + "; bring one back, or accept the loss",
+                    Reason.of(
+                            "both-volumes-away",
+                            "its newest volume is on %s; bring one back, or accept the loss",
+                            Reason.join(" and ", holders)),
                     List.of());
         }
         MirrorRules.distrust(
-                turn, guest, "the machine may have run on " + open.target().node());
-        String why = "the machine ended meanwhile";
-        change(turn, guest, open.at(Stage.ENDED, why), live.orElse(holders.isEmpty() ? writer : holders.getFirst()));
+                turn,
+                guest,
+                Reason.of(
+                        "may-have-run-on-target",
+                        "the machine may have run on %s",
+                        open.target().node()));
+        Reason why = Reason.of("ended-in-migration", "the machine ended meanwhile");
+        fail(turn, guest, Stage.ENDED, why, live.orElse(holders.isEmpty() ? writer : holders.getFirst()));
         if (guest.move() != null) {
-            turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(guest.name(), false, why));
+            turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
         }
+        return true;
+    }
+
+    private static boolean fail(Turn turn, GuestState guest, Stage stage, Reason why, String kept) {
+        turn.decide(
+                Rule.PLACEMENT,
+                why,
+                text -> new MirrorEvent.MigrationChanged(
+                        guest.name(), guest.migration().at(stage, text), kept));
         return true;
     }
 

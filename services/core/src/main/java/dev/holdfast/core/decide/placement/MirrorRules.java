@@ -1,8 +1,10 @@
 package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.mirror.Mirror;
@@ -24,7 +26,7 @@ final class MirrorRules {
         if (guest.runners().contains(runner)
                 && guest.lastWriter().epoch() == runner.epoch()
                 && mirror.isAfter(guest.mirror())) {
-            record(turn, guest, Rule.OWN_REPORT, mirror);
+            turn.decide(Rule.OWN_REPORT, changed(turn, guest, mirror));
             Migrations.afterMirror(turn, guest, mirror);
         }
     }
@@ -55,25 +57,32 @@ final class MirrorRules {
     /** It is tried again, unless that is hopeless or a person has given it up. */
     static void notPromoted(Turn turn, GuestState guest, String reason) {
         if (reason.startsWith(Mirror.UNUSABLE) || guest.lossAccepted()) {
-            distrust(turn, guest, reason);
+            distrust(turn, guest, Reason.of("promotion-failed", "%s", reason));
         }
     }
 
-    static void distrust(Turn turn, GuestState guest, String reason) {
-        guest.completeMirror().ifPresent(mirror -> record(turn, guest, Rule.R11_PROMOTION, mirror.lost(reason)));
+    static void distrust(Turn turn, GuestState guest, Reason reason) {
+        guest.completeMirror()
+                .ifPresent(mirror ->
+                        turn.decide(Rule.R11_PROMOTION, reason, text -> changed(turn, guest, mirror.lost(text))));
     }
 
-    /** Begins the reason why a guest waits; empty for one that was not meant to have a mirror. */
-    static String whyNotPromoted(GuestState guest) {
+    /** Why a guest waits, with why its mirror is not promoted if it was meant to have one. */
+    static Reason withMirror(GuestState guest, Reason reason) {
         return guest.completeMirror()
-                .map(mirror -> "its mirror is on " + mirror.node() + ", which cannot take it now; ")
-                .orElse(guest.spec().replication().isSynchronous() ? "no mirror was in sync; " : "");
+                .map(mirror -> Reason.of(
+                        "mirror-node-refused",
+                        "its mirror is on %s, which cannot take it now; %s",
+                        mirror.node(),
+                        reason))
+                .orElse(
+                        guest.spec().replication().isSynchronous()
+                                ? Reason.of("no-mirror-in-sync", "no mirror was in sync; %s", reason)
+                                : reason);
     }
 
-    private static void record(Turn turn, GuestState guest, Rule rule, Mirror mirror) {
-        turn.decide(
-                rule,
-                new MirrorEvent.MirrorChanged(
-                        guest.name(), mirror.recordedAs(turn.state().decisions() + 1)));
+    private static Event changed(Turn turn, GuestState guest, Mirror mirror) {
+        return new MirrorEvent.MirrorChanged(
+                guest.name(), mirror.recordedAs(turn.state().decisions() + 1));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Snapshot;
@@ -22,6 +23,9 @@ public final class NextStep {
 
     /** Log time that a guest runs before it goes back to a preferred node. */
     private static final Duration BEFORE_FAILBACK = Duration.ofSeconds(60);
+
+    private static final Reason NOT_WANTED =
+            Reason.of("not-wanted", "the guest is no longer requested to run").formerly("it is not wanted any more");
 
     private NextStep() {}
 
@@ -56,67 +60,103 @@ public final class NextStep {
         if (!guest.isWanted()) {
             return forgetIfRemoving(turn, guest);
         }
-        String blocker = blockerOf(turn.state(), guest);
+        Reason blocker = blockerOf(turn.state(), guest);
         blocker = blocker != null ? blocker : GuestHolds.ofStart(turn.state(), guest);
         return blocker == null ? Starts.begin(turn, guest) : waits(turn, guest, blocker, List.of());
     }
 
     /** Why nothing may be started now, whatever the candidates; null if something may. */
-    static String blockerOf(ClusterState state, GuestState guest) {
+    static Reason blockerOf(ClusterState state, GuestState guest) {
         if (state.isHalted()) {
             return state.whyHalted();
         }
         if (!guest.runners().isEmpty()) {
-            return "it may still run on " + guest.runners().stream().map(Runner::toString).toList();
+            return Reason.of(
+                    "may-still-run",
+                    "it may still run on %s",
+                    guest.runners().stream().map(Runner::toString).toList());
         }
         if (state.storage().renames().containsKey(guest.name())) {
-            return "it is being renamed";
+            return Reason.of("being-renamed", "it is being renamed");
         }
         return guest.attempts().since().hasPassed(guest.attempts().backOff(), state.nodes())
                 ? null
-                : "failure " + guest.attempts().failures() + ", next attempt after "
-                        + guest.attempts().backOff().toMillis() + " ms of log time";
+                : Reason.of(
+                        "back-off",
+                        "failure %s, next attempt after %s ms of log time",
+                        guest.attempts().failures(),
+                        guest.attempts().backOff().toMillis());
     }
 
     /** Files why the guest does not run, if that is news. */
-    static boolean waits(Turn turn, GuestState guest, String reason, List<String> refused) {
-        GuestState.Waiting waiting = new GuestState.Waiting(reason, refused);
-        if (!waiting.equals(guest.waiting())) {
-            turn.decide(Rule.PLACEMENT, new GuestEvent.GuestWaiting(guest.name(), reason, refused));
+    static boolean waits(Turn turn, GuestState guest, Reason reason, List<Reason> refused) {
+        Reason whole = reason.withValues(refused);
+        GuestState.Waiting known = guest.waiting();
+        // A key covers the refusals too.
+        boolean isKnown = known != null
+                && turn.isSame(whole, known.reason(), known.reasonKey())
+                && (known.reasonKey() != null || known.refused().equals(texts(turn, refused)));
+        if (!isKnown) {
+            List<String> refusals = turn.recordedEvent(whole, GuestEvent.GuestWaiting.class)
+                    .map(GuestEvent.GuestWaiting::refused)
+                    .orElseGet(() -> texts(turn, refused));
+            turn.decide(
+                    Rule.PLACEMENT,
+                    whole,
+                    text -> new GuestEvent.GuestWaiting(guest.name(), text, refusals, turn.keyOf(whole)));
         }
         return false;
+    }
+
+    private static List<String> texts(Turn turn, List<Reason> reasons) {
+        return reasons.stream().map(turn::textOf).toList();
     }
 
     /** A runner turned up that the log did not know: the volume being handed over or promoted is not the newest. */
     private static boolean voidIfFound(Turn turn, GuestState guest, String node) {
         return !guest.runners().isEmpty()
-                && isVoid(turn, guest, node, "it may still run on " + guest.runners().getFirst());
+                && isVoid(
+                        turn,
+                        guest,
+                        node,
+                        Reason.of(
+                                "may-still-run",
+                                "it may still run on %s",
+                                guest.runners().getFirst()));
     }
 
     private static boolean voidUnlessActing(Turn turn, GuestState guest, GuestPhase.Promoting promoting) {
         return !turn.state().node(promoting.node()).isActing(promoting.incarnation())
-                && isVoid(turn, guest, promoting.node(), promoting.node() + " is not the node any more that was asked");
+                && isVoid(
+                        turn,
+                        guest,
+                        promoting.node(),
+                        Reason.of("promoter-gone", "%s is not the node any more that was asked", promoting.node()));
     }
 
-    private static boolean isVoid(Turn turn, GuestState guest, String node, String reason) {
-        turn.decide(Rule.R11_PROMOTION, new GuestEvent.AttemptVoid(guest.name(), node, reason));
+    private static boolean isVoid(Turn turn, GuestState guest, String node, Reason reason) {
+        turn.decide(Rule.R11_PROMOTION, reason, text -> new GuestEvent.AttemptVoid(guest.name(), node, text));
         return true;
     }
 
     private static boolean whenPromoted(Turn turn, GuestState guest, GuestPhase.Promoted promoted) {
         NodeState node = turn.state().node(promoted.node());
-        String blocker = !node.isActing(promoted.incarnation())
-                ? promoted.node() + " is another incarnation now"
+        Reason blocker = !node.isActing(promoted.incarnation())
+                ? Reason.of("promoted-node-gone", "%s is another incarnation now", promoted.node())
                 : node.poolTrouble() != null
-                        ? promoted.node() + "'s " + node.poolTrouble()
+                        ? Reason.of("pool-unfit", "%s's %s", promoted.node(), node.poolTrouble())
                         : blockerOf(turn.state(), guest);
         if (blocker != null || !guest.isWanted()) {
-            return isVoid(turn, guest, promoted.node(), blocker != null ? blocker : "it is not wanted any more");
+            return isVoid(turn, guest, promoted.node(), blocker != null ? blocker : NOT_WANTED);
         }
-        String awaited = GuestOrdering.awaited(turn.state(), guest);
+        Reason awaited = GuestOrdering.awaited(turn.state(), guest);
         boolean hasWaited = awaited != null || guest.plan().waitsSince() != null;
         if (turn.state().plans().stop() != null || hasWaited && isOutdated(turn.state(), guest, node)) {
-            return isVoid(turn, guest, promoted.node(), "things have changed before its start");
+            return isVoid(
+                    turn,
+                    guest,
+                    promoted.node(),
+                    Reason.of("promotion-outdated", "things have changed before its start"));
         }
         if (awaited != null) {
             return waits(turn, guest, awaited, List.of());
@@ -136,17 +176,29 @@ public final class NextStep {
     private static boolean whenHanding(Turn turn, GuestState guest, GuestPhase.Handing handing) {
         ClusterState state = turn.state();
         if (!state.node(handing.source()).isActing(handing.sourceIncarnation())) {
-            return isVoid(turn, guest, handing.source(), handing.source() + " cannot send the last increment");
+            return isVoid(
+                    turn,
+                    guest,
+                    handing.source(),
+                    Reason.of("source-cannot-send", "%s cannot send the last increment", handing.source()));
         }
         if (!state.node(handing.target()).isActing(handing.targetIncarnation())) {
-            return isVoid(turn, guest, handing.target(), handing.target() + " cannot receive the last increment");
+            return isVoid(
+                    turn,
+                    guest,
+                    handing.target(),
+                    Reason.of("target-cannot-receive", "%s cannot receive the last increment", handing.target()));
         }
         NodeState target = state.node(handing.target());
         if (target.poolTrouble() != null) {
-            return isVoid(turn, guest, handing.target(), handing.target() + "'s " + target.poolTrouble());
+            return isVoid(
+                    turn,
+                    guest,
+                    handing.target(),
+                    Reason.of("pool-unfit", "%s's %s", handing.target(), target.poolTrouble()));
         }
         if (!guest.isWanted()) {
-            return isVoid(turn, guest, handing.target(), "it is not wanted any more");
+            return isVoid(turn, guest, handing.target(), NOT_WANTED);
         }
         Snapshot last = guest.finalSnapshot();
         Snapshot held = guest.replicas().get(handing.target());
@@ -166,17 +218,29 @@ public final class NextStep {
             return false;
         }
         if (!guest.isWanted()) {
-            return stopInOrder(turn, guest, runner, guest.removing() ? "it is being removed"
-                    : "it is wanted " + guest.requested().name().toLowerCase(java.util.Locale.ROOT));
+            return stopInOrder(
+                    turn,
+                    guest,
+                    runner,
+                    guest.removing()
+                            ? Reason.of("removal", "it is being removed")
+                            : Reason.of(
+                                    "requested-state",
+                                    "it is wanted %s",
+                                    guest.requested().name().toLowerCase(java.util.Locale.ROOT)));
         }
         NodeState node = turn.state().node(runner.node());
         if (!node.isLive()) {
             return false;
         }
         if (node.shutdown() == ShutdownPolicy.FREEZE) {
-            return stopInOrder(turn, guest, runner, runner.node() + " is being shut down, and comes back with it");
+            return stopInOrder(
+                    turn,
+                    guest,
+                    runner,
+                    Reason.of("node-shutdown", "%s is being shut down, and comes back with it", runner.node()));
         }
-        String hold = GuestHolds.ofRun(turn.state(), guest);
+        Reason hold = GuestHolds.ofRun(turn.state(), guest);
         if (hold != null) {
             return stopInOrder(turn, guest, runner, hold);
         }
@@ -196,12 +260,12 @@ public final class NextStep {
                 || failBack(turn, guest, running);
     }
 
-    private static boolean stopInOrder(Turn turn, GuestState guest, Runner runner, String reason) {
+    private static boolean stopInOrder(Turn turn, GuestState guest, Runner runner, Reason reason) {
         return !GuestOrdering.awaitsSuccessor(turn.state(), guest) && stop(turn, guest, runner, reason);
     }
 
-    private static boolean stop(Turn turn, GuestState guest, Runner runner, String reason) {
-        turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, false, reason));
+    private static boolean stop(Turn turn, GuestState guest, Runner runner, Reason reason) {
+        turn.decide(Rule.OPERATOR, reason, text -> GuestEvent.StopGuest.of(guest.name(), runner, false, text));
         return true;
     }
 
@@ -209,18 +273,25 @@ public final class NextStep {
     private static boolean leave(Turn turn, GuestState guest, Runner runner) {
         Move move = guest.move();
         String target = move.to() != null ? move.to() : Candidates.of(turn.state(), guest, runner.node()).best();
-        String refusal = target == null
-                ? "no node can take it"
+        Reason refusal = target == null
+                ? Reason.of("no-candidate", "no node can take it")
                 : Candidates.refusalOf(turn.state(), guest, target);
         if (refusal != null || turn.state().isHalted()) {
-            turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(
-                    guest.name(), false, refusal != null ? refusal : "nothing is decided at present"));
+            turn.decide(
+                    Rule.PLACEMENT,
+                    refusal != null
+                            ? refusal
+                            : Reason.of("halted", "the cluster is frozen or has no quorum")
+                                    .formerly("nothing is decided at present"),
+                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
             return true;
         }
         if (MachineHosting.mayLoseItsRoom(turn.state(), guest, target)) {
             return false;
         }
-        String cause = move.cause() != null ? move.cause() : GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
+        Reason cause = move.cause() != null
+                ? Reason.of("move-cause", "%s", move.cause())
+                : GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
         if (guest.mirror() != null && setAsideSuperseded(turn, guest, runner)) {
             return true;
         }
@@ -240,16 +311,37 @@ public final class NextStep {
         }
         Candidates candidates = Candidates.of(turn.state(), guest, runner.node());
         if (candidates.best() == null && node.shutdown() == ShutdownPolicy.FAILOVER) {
-            return stop(turn, guest, runner, runner.node() + " is being shut down and no node can take the guest");
+            return stop(
+                    turn,
+                    guest,
+                    runner,
+                    Reason.of(
+                            "shutdown-without-target",
+                            "%s is being shut down and no node can take the guest",
+                            runner.node()));
         }
         if (candidates.best() == null && turn.state().plans().isLosingPower(node)) {
-            return stop(turn, guest, runner, "the UPS of " + runner.node() + " is nearly empty and no node can take the guest");
+            return stop(
+                    turn,
+                    guest,
+                    runner,
+                    Reason.of(
+                            "battery-empty",
+                            "the UPS of %s is nearly empty and no node can take the guest",
+                            runner.node()));
         }
         if (candidates.best() == null) {
-            return waits(turn, guest, runner.node() + " is " + node.closed() + " and no node can take the guest",
+            return waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "drain-without-target",
+                            "%s is %s and no node can take the guest",
+                            runner.node(),
+                            node.closed()),
                     candidates.refused());
         }
-        Optional<String> failed = Migrations.failure(turn.state(), guest, runner);
+        Optional<Reason> failed = Migrations.failure(turn.state(), guest, runner);
         if (failed.isPresent()) {
             return setAsideSuperseded(turn, guest, runner) || waits(turn, guest, failed.get(), List.of());
         }

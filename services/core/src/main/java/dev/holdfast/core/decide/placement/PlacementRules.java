@@ -1,6 +1,7 @@
 package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.membership.RoleRules;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -12,15 +13,16 @@ public final class PlacementRules {
 
     private PlacementRules() {}
 
-    /** Why the node would not take the guest even with a replica and enough memory; null if it would. */
+    /** Why the node would not take the guest even with a replica and enough memory; null if it would. Alerts store it. */
     public static String refusal(ClusterState state, GuestState guest, String node) {
-        return Candidates.refusalApartFromMemory(state, guest, node);
+        Reason refusal = Candidates.refusalApartFromMemory(state, guest, node);
+        return refusal == null ? null : refusal.originalText();
     }
 
     /** What the node lacks to start the guest now, by its heartbeats and its own check; null for nothing known. */
     public static String lack(ClusterState state, GuestState guest, String node) {
-        String byBeats = MachineHosting.refusal(state, guest, node);
-        return byBeats != null ? byBeats : ReadinessRules.lack(state, guest, node);
+        Reason byBeats = MachineHosting.refusal(state, guest, node);
+        return Reason.textOf(byBeats != null ? byBeats : ReadinessRules.lack(state, guest, node));
     }
 
     /**

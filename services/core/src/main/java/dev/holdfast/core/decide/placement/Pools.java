@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.PoolHealth;
@@ -81,8 +82,14 @@ public final class Pools {
         Duration ranFor = running.since().elapsed(state.nodes());
         String refuge = refuge(state, guest, node, guest.attempts().triedAfter(ranFor, guest.spec().restart()));
         if (refuge == null) {
-            return NextStep.waits(turn, guest, node.name() + "'s " + node.poolTrouble()
-                    + "; the guest runs on there, as no other node can take it",
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "stays-on-unfit-pool",
+                            "%s's %s; the guest runs on there, as no other node can take it",
+                            node.name(),
+                            node.poolTrouble()),
                     Candidates.of(state, guest, node.name()).refused());
         }
         return begin(turn, guest, refuge);

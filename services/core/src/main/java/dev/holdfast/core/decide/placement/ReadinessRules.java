@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.ByteSizeText;
@@ -65,7 +66,10 @@ public final class ReadinessRules {
         if (guest.move() != null
                 && guest.lastWriter() != null
                 && !guest.lastWriter().node().equals(node)) {
-            turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(name, false, node + " cannot start it"));
+            turn.decide(
+                    Rule.PLACEMENT,
+                    Reason.of("cannot-start", "%s cannot start it", node),
+                    text -> new GuestEvent.MoveEnded(name, false, text));
         }
     }
 
@@ -126,11 +130,11 @@ public final class ReadinessRules {
                 : one.epoch() > other.epoch();
     }
 
-    /** What the node lacks to start the guest, as a sentence; null for nothing that is known. */
-    static String lack(ClusterState state, GuestState guest, String node) {
+    /** What the node lacks to start the guest; null for nothing that is known. */
+    static Reason lack(ClusterState state, GuestState guest, String node) {
         String lacks = guest.lacks().get(node);
         if (lacks != null) {
-            return node + " " + lacks;
+            return Reason.of("node-lacks", "%s %s", node, lacks);
         }
         NodeReadiness readiness = state.node(node).readiness();
         if (readiness == null || guest.machineBytes() == 0 || Candidates.takesRoomOn(guest, node)) {
@@ -140,6 +144,8 @@ public final class ReadinessRules {
                 + guest.machineBytes()
                 + NodeChecks.QEMU_BYTES
                 - readiness.memoryBytes();
-        return missing > 0 ? node + " lacks " + ByteSizeText.of(missing) + " of memory" : null;
+        return missing > 0
+                ? Reason.of("memory-missing", "%s lacks %s of memory", node, ByteSizeText.of(missing))
+                : null;
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.StorageFold;
 import dev.holdfast.core.message.ReplicaReport;
@@ -109,7 +110,10 @@ public final class ReplicaReports {
                 && promoting.epoch() == report.epoch()
                 && promoting.node().equals(report.node());
         if (outstanding) {
-            turn.decide(Rule.R11_PROMOTION, new GuestEvent.AttemptVoid(guest.name(), report.node(), report.reason()));
+            turn.decide(
+                    Rule.R11_PROMOTION,
+                    Reason.of("promotion-failed", "%s", report.reason()),
+                    text -> new GuestEvent.AttemptVoid(guest.name(), report.node(), text));
             boolean anotherHasOne = !Candidates.of(turn.state(), guest, report.node()).ranked().isEmpty();
             if (guest.isMirroredOn(report.node())) {
                 MirrorRules.notPromoted(turn, guest, report.reason());
@@ -124,7 +128,10 @@ public final class ReplicaReports {
                 && handing.source().equals(report.node())
                 && handing.target().equals(report.target());
         if (outstanding) {
-            turn.decide(Rule.OWN_REPORT, new GuestEvent.AttemptVoid(guest.name(), report.target(), report.reason()));
+            turn.decide(
+                    Rule.OWN_REPORT,
+                    Reason.of("transfer-failed", "%s", report.reason()),
+                    text -> new GuestEvent.AttemptVoid(guest.name(), report.target(), text));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand.DropDivergent;
 import dev.holdfast.core.mirror.Migration;
@@ -21,21 +22,23 @@ public final class ReplicationCommands {
 
     /** Also of a guest whose replication is paused: whoever asks for one copy knows what for. */
     public static Answer now(Turn turn, GuestState guest, String command) {
-        String obstacle = obstacle(turn.state(), guest);
+        Reason obstacle = obstacle(turn.state(), guest);
         if (obstacle != null) {
             return Answer.no(obstacle);
         }
         if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
-            return Answer.no(guest.name() + " is migrating; ask again when it has arrived");
+            return Answer.no(
+                    Reason.of("guest-migrating", "%s is migrating; ask again when it has arrived", guest.name()));
         }
         Runner runner = ((GuestPhase.Running) guest.phase()).runner();
         turn.decide(Rule.OPERATOR, new GuestEvent.ReplicateNow(
                 guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
-        return Answer.yes(runner.node() + " takes a snapshot of " + guest.name() + " and sends it");
+        return Answer.yes(
+                Reason.of("snapshot-ordered", "%s takes a snapshot of %s and sends it", runner.node(), guest.name()));
     }
 
     public static Answer pause(Turn turn, GuestState guest, String who, String why) {
-        String obstacle = obstacle(turn.state(), guest);
+        Reason obstacle = obstacle(turn.state(), guest);
         if (obstacle != null) {
             return Answer.no(obstacle);
         }
@@ -43,20 +46,22 @@ public final class ReplicationCommands {
             turn.decide(Rule.OPERATOR, new GuestEvent.ReplicationPaused(guest.name(), who, why));
             hold(turn, guest, ((GuestPhase.Running) guest.phase()).runner(), true);
         }
-        return Answer.yes("the replication of " + guest.name() + " is paused: until it is resumed, a failover loses "
-                + "everything since the last copy");
+        return Answer.yes(Reason.of(
+                "pause-accepted",
+                "the replication of %s is paused: until it is resumed, a failover loses everything since the last copy",
+                guest.name()));
     }
 
     /** Also of a guest that does not run now: whoever runs it next is then not told to hold. */
     public static Answer resume(Turn turn, GuestState guest) {
         if (!guest.replication().isPaused()) {
-            return Answer.no("the replication of " + guest.name() + " is not paused");
+            return Answer.no(Reason.of("not-paused", "the replication of %s is not paused", guest.name()));
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.ReplicationResumed(guest.name()));
         for (Runner runner : guest.runners()) {
             hold(turn, guest, runner, false);
         }
-        return Answer.yes("the replication of " + guest.name() + " goes on");
+        return Answer.yes(Reason.of("replication-resumed", "the replication of %s goes on", guest.name()));
     }
 
     static void hold(Turn turn, GuestState guest, Runner runner, boolean hold) {
@@ -72,28 +77,59 @@ public final class ReplicationCommands {
                 .findFirst()
                 .orElse(null);
         if (found == null) {
-            return Answer.no("no divergent branch '" + drop.aside() + "' of " + guest.name() + " on " + drop.node()
-                    + "; there " + (branches.isEmpty() ? "are none" : "is " + String.join(", ", branches.stream()
-                            .map(branch -> branch.aside() + " on " + branch.node())
-                            .toList())));
+            return Answer.no(Reason.of(
+                    "no-such-branch",
+                    "no divergent branch '%s' of %s on %s; %s",
+                    drop.aside(),
+                    guest.name(),
+                    drop.node(),
+                    branches.isEmpty()
+                            ? Reason.of("no-branches", "there are none")
+                            : Reason.of(
+                                    "branches",
+                                    "there is %s",
+                                    Reason.join(
+                                            ", ",
+                                            branches.stream()
+                                                    .map(branch -> Reason.of(
+                                                            "branch", "%s on %s", branch.aside(), branch.node()))
+                                                    .toList()))));
         }
         if (!turn.state().node(drop.node()).isLive()) {
-            return Answer.no(drop.node() + " is " + turn.state().node(drop.node()).liveness().word()
-                    + "; ask again when it is back");
+            return Answer.no(Reason.of(
+                    "wait-for-node",
+                    "%s is %s; ask again when it is back",
+                    drop.node(),
+                    turn.state().node(drop.node()).liveness().word()));
         }
-        Branches.order(turn, guest, found, who + (why.isBlank() ? "" : ": " + why), Rule.OPERATOR);
-        return Answer.yes(drop.node() + " deletes " + drop.aside() + " of " + guest.name() + ", "
-                + found.bytes() + " bytes that are nowhere else");
+        Branches.order(
+                turn,
+                guest,
+                found,
+                Reason.of("branch-drop-asked", "%s%s", who, why.isBlank() ? "" : Reason.of("detail", ": %s", why)),
+                Rule.OPERATOR);
+        return Answer.yes(Reason.of(
+                "branch-drop-ordered",
+                "%s deletes %s of %s, %s bytes that are nowhere else",
+                drop.node(),
+                drop.aside(),
+                guest.name(),
+                found.bytes()));
     }
 
     /** Why nobody can carry out an order about the run of a guest; null if its owner can. */
-    private static String obstacle(ClusterState state, GuestState guest) {
+    private static Reason obstacle(ClusterState state, GuestState guest) {
         if (!(guest.phase() instanceof GuestPhase.Running running)) {
-            return guest.name() + " is not running";
+            return Reason.of("not-running", "%s is not running", guest.name());
         }
         String node = running.runner().node();
         return state.node(node).isLive()
                 ? null
-                : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().word();
+                : Reason.of(
+                        "owner-not-live",
+                        "%s runs on %s, which is %s",
+                        guest.name(),
+                        node,
+                        state.node(node).liveness().word());
     }
 }

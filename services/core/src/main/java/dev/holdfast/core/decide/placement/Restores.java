@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.OperatorCommand.ReplaceVolume;
@@ -23,7 +24,7 @@ public final class Restores {
     private Restores() {}
 
     public static Answer answer(Turn turn, GuestState guest, ReplaceVolume request, String who) {
-        String refusal = refusal(guest, request);
+        Reason refusal = refusal(guest, request);
         if (refusal != null) {
             return Answer.no(refusal);
         }
@@ -32,28 +33,34 @@ public final class Restores {
         turn.decide(
                 Rule.OPERATOR,
                 new StorageEvent.ReplacementOrdered(guest.name(), request.node(), StoredText.of(who), order));
-        return Answer.yes(guest.name() + " starts from backup " + request.backup() + " next time");
+        return Answer.yes(
+                Reason.of("restore-ordered", "%s starts from backup %s next time", guest.name(), request.backup()));
     }
 
-    private static String refusal(GuestState guest, ReplaceVolume request) {
+    private static Reason refusal(GuestState guest, ReplaceVolume request) {
         String node = request.node();
         if (!ID.matcher(request.backup()).matches()
                 || !ID.matcher(request.label()).matches()) {
-            return "backup and label must each be 1 to 64 letters, digits or '-'";
+            return Reason.of("invalid-backup-label", "backup and label must each be 1 to 64 letters, digits or '-'");
         }
         if (guest.removing()) {
-            return guest.name() + " is being removed";
+            return Reason.of("being-removed", "%s is being removed", guest.name());
         }
         if (guest.isWanted()
                 || !(guest.phase() instanceof GuestPhase.Idle)
                 || !guest.runners().isEmpty()) {
-            return guest.name() + " is not stopped";
+            return Reason.of("not-stopped", "%s is not stopped", guest.name());
         }
         if (!guest.hasNewestVolumeOn(node)) {
-            return "the newest volume of " + guest.name() + " is not on " + StoredText.of(node);
+            return Reason.of(
+                    "volume-elsewhere", "the newest volume of %s is not on %s", guest.name(), StoredText.of(node));
         }
         return guest.spec().nodes().allowed().equals(List.of(node))
                 ? null
-                : guest.name() + " may start from a replica of its present data; set nodes.allowed to " + node;
+                : Reason.of(
+                        "restore-needs-one-node",
+                        "%s may start from a replica of its present data; set nodes.allowed to %s",
+                        guest.name(),
+                        node);
     }
 }

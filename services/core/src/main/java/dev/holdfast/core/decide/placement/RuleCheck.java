@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.health.GuestFindings;
@@ -35,72 +36,88 @@ public final class RuleCheck {
     }
 
     /** Null if it is accepted. */
-    public String refusal() {
+    public Reason refusal() {
         if (guest.spec().namedGuests().contains(guest.name())) {
-            return guest.name() + " names itself in its order or its rules; remove that name";
+            return Reason.of(
+                    "names-itself", "%s names itself in its order or its rules; remove that name", guest.name());
         }
         if (!Collections.disjoint(
                 guest.spec().namedGuests(), state.storage().renames().values())) {
-            return "a guest that it names is being renamed; ask again in a moment";
+            return Reason.of("named-guest-renaming", "a guest that it names is being renamed; ask again in a moment");
         }
         if (guest.spec().namedGuests().isEmpty()
                 && state.guestsNaming(guest.name()).isEmpty()) {
             return null;
         }
         return circle(guest, new HashSet<>())
-                .map(path -> "the start order is a circle: " + path + "; remove one of these")
+                .map(path -> Reason.of("order-circle", "the start order is a circle: %s; remove one of these", path))
                 .or(this::absence)
                 .or(this::contradiction)
                 .or(this::shortage)
                 .orElse(null);
     }
 
-    /** What to add to the answer for a guest that is declared; empty text for nothing. */
-    public static String remarks(ClusterState state, GuestState guest) {
+    /** The answer for a guest that is declared, with what cannot be met at present. */
+    public static Reason declared(ClusterState state, GuestState guest) {
         List<String> unknown = guest.spec().namedGuests().stream()
                 .filter(name -> !state.guests().containsKey(name))
                 .toList();
-        String broken = guest.phase() instanceof GuestPhase.Running running
+        Reason broken = guest.phase() instanceof GuestPhase.Running running
                 ? Affinity.broken(state, guest, running.runner().node())
                 : null;
-        return (unknown.isEmpty()
+        return Reason.of(
+                "guest-declared",
+                "%s is declared%s%s",
+                guest.name(),
+                unknown.isEmpty()
                         ? ""
-                        : "; it names " + String.join(", ", unknown) + ", and there is no such guest yet")
-                + (broken == null ? "" : "; " + broken + ", so a guest will move");
+                        : Reason.of(
+                                "names-unknown-guests",
+                                "; it names %s, and there is no such guest yet",
+                                String.join(", ", unknown)),
+                broken == null ? "" : Reason.of("rule-moves-guest", "; %s, so a guest will move", broken));
     }
 
-    private Optional<String> circle(GuestState from, Set<String> seen) {
+    private Optional<Reason> circle(GuestState from, Set<String> seen) {
         for (String name : from.spec().predecessors()) {
-            Optional<String> rest = name.equals(guest.name())
-                    ? Optional.of(name)
+            Optional<Reason> rest = name.equals(guest.name())
+                    ? Optional.of(Reason.of("guest", "%s", name))
                     : Optional.ofNullable(state.guests().get(name))
                             .filter(_ -> seen.add(name))
                             .flatMap(next -> circle(next, seen));
             if (rest.isPresent()) {
-                return Optional.of(from.name() + " after " + rest.get());
+                return Optional.of(Reason.of("ordered-after", "%s after %s", from.name(), rest.get()));
             }
         }
         return Optional.empty();
     }
 
     /** A slip in a name must not stop a guest that is well. */
-    private Optional<String> absence() {
+    private Optional<Reason> absence() {
         return guest.spec().requires().stream()
                 .filter(name -> known != null
                         && !known.runners().isEmpty()
                         && !known.spec().requires().contains(name))
                 .filter(name -> !(state.guests().get(name) instanceof GuestState other && GuestFindings.answers(other)))
                 .findFirst()
-                .map(name -> "requires names " + name + ", which does not answer, so " + guest.name()
-                        + " would stop; start that first");
+                .map(name -> Reason.of(
+                        "required-guest-silent",
+                        "requires names %s, which does not answer, so %s would stop; start that first",
+                        name,
+                        guest.name()));
     }
 
-    private Optional<String> contradiction() {
+    private Optional<Reason> contradiction() {
         List<GuestState> group = Affinity.group(state, guest);
         List<String> names = group.stream().map(GuestState::name).toList();
-        String rule = "rule together binds " + String.join(", ", names) + ", but ";
+        return contradiction(group, names)
+                .map(why -> Reason.of(
+                        "together-impossible", "rule together binds %s, but %s", String.join(", ", names), why));
+    }
+
+    private Optional<Reason> contradiction(List<GuestState> group, List<String> names) {
         if (group.size() > LARGEST_GROUP) {
-            return Optional.of(rule + "the limit is " + LARGEST_GROUP + " guests");
+            return Optional.of(Reason.of("group-too-large", "the limit is %s guests", LARGEST_GROUP));
         }
         if (group.stream()
                         .map(member -> member.spec().nodes())
@@ -109,28 +126,32 @@ public final class RuleCheck {
                         .distinct()
                         .count()
                 > 1) {
-            return Optional.of(rule + "they fail back to different nodes; give them the same nodes.preferred");
+            return Optional.of(Reason.of(
+                    "failback-differs", "they fail back to different nodes; give them the same nodes.preferred"));
         }
         if (nodesOf(group).isEmpty()) {
-            return Optional.of(
-                    rule + "no node is allowed for all of them; change nodes.allowed or replication.targets");
+            return Optional.of(Reason.of(
+                    "no-common-node",
+                    "no node is allowed for all of them; change nodes.allowed or replication.targets"));
         }
         return apartFrom(group)
                 .filter(other -> names.contains(other.name()))
                 .findFirst()
-                .map(other -> rule + "rule apart keeps " + other.name() + " from one of them; remove one rule");
+                .map(other -> Reason.of(
+                        "together-and-apart", "rule apart keeps %s from one of them; remove one rule", other.name()));
     }
 
     /** Whether its group and those that it must avoid find no nodes even while all nodes are up. */
-    private Optional<String> shortage() {
+    private Optional<Reason> shortage() {
         List<GuestState> all = Stream.concat(Stream.of(guest), apartFrom(Affinity.group(state, guest)))
                 .distinct()
                 .toList();
         return fit(all, Map.of())
                 ? Optional.empty()
-                : Optional.of("rule apart needs more nodes than are allowed for "
-                        + all.stream().map(GuestState::name).collect(Collectors.joining(", "))
-                        + "; use nodes.preferApart, or allow more nodes");
+                : Optional.of(Reason.of(
+                        "too-few-nodes",
+                        "rule apart needs more nodes than are allowed for %s; use nodes.preferApart, or allow more nodes",
+                        all.stream().map(GuestState::name).collect(Collectors.joining(", "))));
     }
 
     /** A search that takes too long counts as success: the guest then waits, and says why. */

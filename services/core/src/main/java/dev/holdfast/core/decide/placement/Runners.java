@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.NodeState;
@@ -14,7 +15,10 @@ public final class Runners {
     /** A node names it: it counts until it is discharged, and its node is told to stop it, which is always safe. */
     public static void found(Turn turn, String guest, Runner runner) {
         turn.decide(Rule.R10_FREEZE, new GuestEvent.RunnerFound(guest, runner));
-        turn.decide(Rule.R10_FREEZE, GuestEvent.StopGuest.of(guest, runner, false, "this log did not issue its start"));
+        turn.decide(
+                Rule.R10_FREEZE,
+                Reason.of("start-not-issued", "this log did not issue its start"),
+                text -> GuestEvent.StopGuest.of(guest, runner, false, text));
     }
 
     /** A guest has just been declared that nodes run already, as after the loss of a log. */

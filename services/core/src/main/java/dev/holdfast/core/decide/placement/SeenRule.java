@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.Request;
@@ -31,8 +32,6 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class SeenRule {
-
-    private static final String LOOK_AGAIN = "; look again before you repeat this";
 
     private SeenRule() {}
 
@@ -84,15 +83,18 @@ public final class SeenRule {
     }
 
     /** The new facts that refuse the command; null if it carries nothing seen, or nothing that matters has changed. */
-    public static String refusalOf(ClusterState state, OperatorCommand command) {
+    public static Reason refusalOf(ClusterState state, OperatorCommand command) {
         Seen seen = command.seen();
         if (seen == null) {
             return null;
         }
         if (!seen.clusterId().equals(state.settings().clusterId())) {
-            return "this is cluster " + state.settings().clusterId() + ", not the one that you saw; nothing was done";
+            return Reason.of(
+                    "other-cluster",
+                    "this is cluster %s, not the one that you saw; nothing was done",
+                    state.settings().clusterId());
         }
-        String changed = switch (command.request()) {
+        Reason changed = switch (command.request()) {
             case OperatorCommand.AttentionRequest _,
                     OperatorCommand.BackupCommand _,
                     OperatorCommand.BeginMaintenance _,
@@ -100,40 +102,54 @@ public final class SeenRule {
             case OperatorCommand.NodeRequest request -> ofNode(state.node(request.node()), request, seen.node());
             default -> ofGuest(state, command.request(), seen.guest());
         };
-        return changed == null ? null : changed + LOOK_AGAIN;
+        return changed == null ? null : Reason.of("look-again", "%s; look again before you repeat this", changed);
     }
 
     /** The person may have seen heartbeats that are not decided upon yet: only what is newer here is news. */
-    private static String ofNode(NodeState node, Request request, Seen.Node seen) {
+    private static Reason ofNode(NodeState node, Request request, Seen.Node seen) {
         if (node.incarnation() == null) {
             return null;
         }
         String liveness = node.liveness().word();
         if (seen == null || node.incarnation().isNewerThan(seen.incarnation())) {
-            return node.name() + " has started since you looked: it is incarnation " + node.incarnation() + " now, and "
-                    + liveness;
+            return Reason.of(
+                    "node-started-since",
+                    "%s has started since you looked: it is incarnation %s now, and %s",
+                    node.name(),
+                    node.incarnation(),
+                    liveness);
         }
         boolean hasSent =
                 node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
         return hasSent && request instanceof OperatorCommand.ConfirmOff
-                ? node.name() + " has sent a heartbeat since you looked, so it was not off; it is " + liveness + " now"
+                ? Reason.of(
+                        "heartbeat-since",
+                        "%s has sent a heartbeat since you looked, so it was not off; it is %s now",
+                        node.name(),
+                        liveness)
                 : null;
     }
 
-    private static String ofGuest(ClusterState state, Request request, Seen.Guest seen) {
+    private static Reason ofGuest(ClusterState state, Request request, Seen.Guest seen) {
         Seen.Guest now = guest(state, request);
         if (now == null) {
             return null;
         }
         String name = request.target();
         Seen.Guest before = seen == null ? new Seen.Guest(0, null, null, null) : seen;
-        String started = now.epoch() == before.epoch()
+        Reason started = now.epoch() == before.epoch()
                 ? null
-                : name + " was started since you looked: on " + now.node() + ", under epoch " + now.epoch();
+                : Reason.of(
+                        "guest-started-since",
+                        "%s was started since you looked: on %s, under epoch %s",
+                        name,
+                        now.node(),
+                        now.epoch());
         return switch (request) {
             case OperatorCommand.AcceptLoss _ -> started != null ? started : ofLoss(state, name, before, now);
             case OperatorCommand.ClearGuest _ -> started;
-            case OperatorCommand.DeleteGuestData _ -> seen == null ? name + " was added since you looked" : null;
+            case OperatorCommand.DeleteGuestData _ ->
+                seen == null ? Reason.of("guest-added-since", "%s was added since you looked", name) : null;
             case OperatorCommand.Switchover _,
                     OperatorCommand.DrillGuest _,
                     OperatorCommand.RequestStop _,
@@ -143,22 +159,30 @@ public final class SeenRule {
     }
 
     /** An unknown loss is larger than any other. */
-    private static String ofLoss(ClusterState state, String name, Seen.Guest seen, Seen.Guest now) {
+    private static Reason ofLoss(ClusterState state, String name, Seen.Guest seen, Seen.Guest now) {
         if (now.snapshot() == null) {
             return seen.snapshot() == null
                     ? null
-                    : "no live node can start " + name + " from the snapshot that you saw";
+                    : Reason.of("seen-snapshot-gone", "no live node can start %s from the snapshot that you saw", name);
         }
         if (!now.snapshot().equals(seen.snapshot())) {
-            return name + " would now start from another snapshot ("
-                    + toPromote(state, state.guests().get(name)) + ") and lose " + text(now.loss());
+            return Reason.of(
+                    "other-snapshot",
+                    "%s would now start from another snapshot (%s) and lose %s",
+                    name,
+                    toPromote(state, state.guests().get(name)),
+                    text(now.loss()));
         }
         boolean isLarger =
                 seen.loss() != null && (now.loss() == null || now.loss().compareTo(seen.loss()) > 0);
-        return isLarger ? name + " would now lose " + text(now.loss()) + ", not " + text(seen.loss()) : null;
+        return isLarger
+                ? Reason.of("loss-grew", "%s would now lose %s, not %s", name, text(now.loss()), text(seen.loss()))
+                : null;
     }
 
-    private static String text(Duration loss) {
-        return loss == null ? "an unknown time" : loss.toMillis() + " ms";
+    private static Reason text(Duration loss) {
+        return loss == null
+                ? Reason.of("unknown-time", "an unknown time")
+                : Reason.of("milliseconds", "%s ms", loss.toMillis());
     }
 }

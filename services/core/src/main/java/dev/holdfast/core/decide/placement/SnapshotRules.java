@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.fold.SnapshotFold;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Snapshots that people take, and rollbacks to them. The sentences are stored: never reword them. */
+/** Snapshots that people take, and rollbacks to them. */
 public final class SnapshotRules {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,39}");
@@ -31,13 +32,14 @@ public final class SnapshotRules {
 
     public static Answer answer(Turn turn, GuestState guest, OperatorCommand command) {
         if (guest.removing()) {
-            return Answer.no(guest.name() + " is being removed");
+            return Answer.no(Reason.of("being-removed", "%s is being removed", guest.name()));
         }
         String who = StoredText.of(command.who());
         return switch ((OperatorCommand.SnapshotCommand) command.request()) {
             case OperatorCommand.TakeSnapshot take ->
                 command.id().length() > LONGEST_ID
-                        ? Answer.no("the command's id must have at most " + LONGEST_ID + " characters")
+                        ? Answer.no(Reason.of(
+                                "id-too-long", "the command's id must have at most %s characters", LONGEST_ID))
                         : take(
                                 turn,
                                 guest,
@@ -57,19 +59,30 @@ public final class SnapshotRules {
 
     private static Answer take(Turn turn, GuestState guest, NamedSnapshot wanted) {
         if (!NAME.matcher(wanted.name()).matches()) {
-            return Answer.no("the name '" + StoredText.of(wanted.name())
-                    + "' must be 1 to 40 letters, digits, '.', '_' or '-', for example before-update");
+            return Answer.no(Reason.of(
+                    "invalid-snapshot-name",
+                    "the name '%s' must be 1 to 40 letters, digits, '.', '_' or '-', for example before-update",
+                    StoredText.of(wanted.name())));
         }
         if (guest.snapshot(wanted.name()).isPresent()) {
-            return Answer.no(
-                    guest.name() + " already has a snapshot " + wanted.name() + "; delete it, or choose another name");
+            return Answer.no(Reason.of(
+                    "snapshot-exists",
+                    "%s already has a snapshot %s; delete it, or choose another name",
+                    guest.name(),
+                    wanted.name()));
         }
         if (guest.snapshots().size() >= NamedSnapshot.MOST) {
-            return Answer.no(
-                    guest.name() + " has " + NamedSnapshot.MOST + " snapshots, which is the limit; delete one first");
+            return Answer.no(Reason.of(
+                    "too-many-snapshots",
+                    "%s has %s snapshots, which is the limit; delete one first",
+                    guest.name(),
+                    NamedSnapshot.MOST));
         }
         if (guest.replacement() != null) {
-            return Answer.no("the volume of " + guest.name() + " is replaced at its next start; start it first");
+            return Answer.no(Reason.of(
+                    "volume-to-be-replaced",
+                    "the volume of %s is replaced at its next start; start it first",
+                    guest.name()));
         }
         Answer answer =
                 isStopped(guest) ? takeStopped(turn, guest) : ReplicationCommands.now(turn, guest, wanted.command());
@@ -88,15 +101,18 @@ public final class SnapshotRules {
     /** As for a move, but nothing is promoted. The other targets get it when the guest runs again. */
     private static Answer takeStopped(Turn turn, GuestState guest) {
         if (guest.lastWriter() == null) {
-            return Answer.no(guest.name() + " has never run, so it has no volume yet");
+            return Answer.no(Reason.of("no-volume", "%s has never run, so it has no volume yet", guest.name()));
         }
         ClusterState state = turn.state();
         NodeState writer = state.node(guest.lastWriter().node());
         if (!writer.isLive()
                 || !guest.hasNewestVolumeOn(writer.name())
                 || guest.asideAsked().containsKey(writer.name())) {
-            return Answer.no("the newest volume of " + guest.name() + " is not available on " + writer.name()
-                    + "; start the guest first");
+            return Answer.no(Reason.of(
+                    "volume-unavailable",
+                    "the newest volume of %s is not available on %s; start the guest first",
+                    guest.name(),
+                    writer.name()));
         }
         Optional<NodeState> target = state.settings().nodes().stream()
                 .filter(node -> !node.equals(writer.name())
@@ -105,8 +121,10 @@ public final class SnapshotRules {
                 .filter(NodeState::isLive)
                 .findFirst();
         if (target.isEmpty()) {
-            return Answer.no(
-                    "no other node can receive a snapshot of the stopped " + guest.name() + "; start the guest first");
+            return Answer.no(Reason.of(
+                    "no-snapshot-target",
+                    "no other node can receive a snapshot of the stopped %s; start the guest first",
+                    guest.name()));
         }
         turn.decide(
                 Rule.OPERATOR,
@@ -117,8 +135,12 @@ public final class SnapshotRules {
                         writer.incarnation(),
                         target.get().name(),
                         target.get().incarnation()));
-        return Answer.yes(writer.name() + " takes a snapshot of " + guest.name() + " and sends it to "
-                + target.get().name());
+        return Answer.yes(Reason.of(
+                "final-snapshot-ordered",
+                "%s takes a snapshot of %s and sends it to %s",
+                writer.name(),
+                guest.name(),
+                target.get().name()));
     }
 
     /** A report about a guest that has named snapshots. */
@@ -158,8 +180,8 @@ public final class SnapshotRules {
     private static void giveUp(Turn turn, GuestState guest, NamedSnapshot wanted, String reason) {
         turn.decide(
                 Rule.OWN_REPORT,
-                new StorageEvent.SnapshotReleased(
-                        guest.name(), wanted.name(), "was not taken: " + StoredText.masked(reason)));
+                Reason.of("snapshot-not-taken", "was not taken: %s", StoredText.masked(reason)),
+                text -> new StorageEvent.SnapshotReleased(guest.name(), wanted.name(), text));
     }
 
     private static Answer delete(Turn turn, GuestState guest, String name, String who) {
@@ -167,11 +189,21 @@ public final class SnapshotRules {
             return unknown(guest, name);
         }
         if (guest.rollback().filter(name::equals).isPresent()) {
-            return Answer.no(guest.name() + " is to start from " + name + "; start it, or run 'guest rollback "
-                    + guest.name() + " --cancel'");
+            return Answer.no(Reason.of(
+                    "snapshot-in-use",
+                    "%s is to start from %s; start it, or run 'guest rollback %1$s --cancel'",
+                    guest.name(),
+                    name));
         }
-        turn.decide(Rule.OPERATOR, new StorageEvent.SnapshotReleased(guest.name(), name, "is deleted by " + who));
-        return Answer.yes("snapshot " + name + " of " + guest.name() + " is deleted; later replications free its room");
+        turn.decide(
+                Rule.OPERATOR,
+                Reason.of("snapshot-deleted-by", "is deleted by %s", who),
+                text -> new StorageEvent.SnapshotReleased(guest.name(), name, text));
+        return Answer.yes(Reason.of(
+                "snapshot-deleted",
+                "snapshot %s of %s is deleted; later replications free its room",
+                name,
+                guest.name()));
     }
 
     private static Answer rollBack(Turn turn, GuestState guest, String name, String who) {
@@ -180,14 +212,18 @@ public final class SnapshotRules {
         if (wanted == null) {
             return unknown(guest, name);
         }
-        String obstacle = obstacle(turn.state(), guest);
+        Reason obstacle = obstacle(turn.state(), guest);
         if (obstacle != null) {
             return Answer.no(obstacle);
         }
         if (guest.lastWriter() == null
                 || !wanted.nodes().contains(guest.lastWriter().node())) {
-            return Answer.no(
-                    "snapshot " + name + " is only on " + wanted.nodes() + "; move " + guest.name() + " there first");
+            return Answer.no(Reason.of(
+                    "snapshot-elsewhere",
+                    "snapshot %s is only on %s; move %s there first",
+                    name,
+                    wanted.nodes(),
+                    guest.name()));
         }
         turn.decide(
                 Rule.OPERATOR,
@@ -202,53 +238,69 @@ public final class SnapshotRules {
         if (guest.phase() instanceof GuestPhase.Running running) {
             turn.decide(
                     Rule.OPERATOR,
-                    GuestEvent.StopGuest.of(guest.name(), running.runner(), false, "it is being rolled back"));
+                    Reason.of("rolling-back", "it is being rolled back"),
+                    text -> GuestEvent.StopGuest.of(guest.name(), running.runner(), false, text));
         } else if (guest.phase() instanceof GuestPhase.Errored) {
             turn.decide(Rule.OPERATOR, new GuestEvent.ErrorCleared(guest.name()));
         }
-        return Answer.yes(guest.name() + " starts from snapshot " + name
-                + (guest.requested() == RequestedState.STARTED ? "" : " next time")
-                + "; its present volume is kept as a branch");
+        return Answer.yes(Reason.of(
+                "rollback-ordered",
+                "%s starts from snapshot %s%s; its present volume is kept as a branch",
+                guest.name(),
+                name,
+                guest.requested() == RequestedState.STARTED ? "" : Reason.of("next-time", " next time")));
     }
 
     /** A start that is on its way carries the earlier order, and its confirmation would end this one. */
-    private static String obstacle(ClusterState state, GuestState guest) {
+    private static Reason obstacle(ClusterState state, GuestState guest) {
         if (state.isHalted()) {
-            return "no guest can start at present; see 'status'";
+            return Reason.of("cluster-halted", "no guest can start at present; see 'status'");
         }
         if (guest.replacement() != null && guest.rollback().isEmpty()) {
-            return guest.name() + " is to start from a backup; start it first";
+            return Reason.of("restore-pending", "%s is to start from a backup; start it first", guest.name());
         }
         if (guest.phase() instanceof GuestPhase.Starting || guest.destination() != null) {
-            return guest.name() + " is starting or moving; ask again in a moment";
+            return Reason.of("starting-or-moving", "%s is starting or moving; ask again in a moment", guest.name());
         }
         if (!guest.runners().isEmpty()
                 && (guest.requested() == RequestedState.IGNORED || guest.phase() instanceof GuestPhase.Errored)) {
-            return guest.name() + " may run, and is ignored or in error; stop it first with 'guest disable'";
+            return Reason.of(
+                    "disable-first",
+                    "%s may run, and is ignored or in error; stop it first with 'guest disable'",
+                    guest.name());
         }
         return guest.runners().stream()
                         .allMatch(runner -> state.node(runner.node()).isLive())
                 ? null
-                : guest.name() + " may run on a node that is not live; ask again after its failover";
+                : Reason.of(
+                        "failover-pending",
+                        "%s may run on a node that is not live; ask again after its failover",
+                        guest.name());
     }
 
     private static Answer cancel(Turn turn, GuestState guest, String who) {
         if (guest.rollback().isEmpty()) {
-            return Answer.no("no rollback of " + guest.name() + " is waiting");
+            return Answer.no(Reason.of("no-rollback", "no rollback of %s is waiting", guest.name()));
         }
         if (guest.phase() instanceof GuestPhase.Starting) {
-            return Answer.no(guest.name() + " is starting from its snapshot already");
+            return Answer.no(Reason.of("rollback-starting", "%s is starting from its snapshot already", guest.name()));
         }
         turn.decide(Rule.OPERATOR, new StorageEvent.RollbackOrdered(guest.name(), who, null));
-        return Answer.yes(
-                "the rollback of " + guest.name() + " is cancelled, unless a start that failed has carried it out");
+        return Answer.yes(Reason.of(
+                "rollback-cancelled",
+                "the rollback of %s is cancelled, unless a start that failed has carried it out",
+                guest.name()));
     }
 
     private static Answer unknown(GuestState guest, String name) {
-        return Answer.no(guest.name() + " has no snapshot '" + StoredText.of(name) + "'; its snapshots are "
-                + guest.snapshots().stream()
+        return Answer.no(Reason.of(
+                "no-such-snapshot",
+                "%s has no snapshot '%s'; its snapshots are %s",
+                guest.name(),
+                StoredText.of(name),
+                guest.snapshots().stream()
                         .filter(NamedSnapshot::isTaken)
                         .map(NamedSnapshot::name)
-                        .toList());
+                        .toList()));
     }
 }

@@ -6,6 +6,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
@@ -46,28 +47,53 @@ public final class Starts {
                 && (node.isLive() || node.liveness() == SUSPECT)
                 && !guest.lossAccepted();
         if (frozenWithIt) {
-            return NextStep.waits(turn, guest, "its newest volume is on " + node.name()
-                    + ", which is being shut down and comes back with it", java.util.List.of());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "writer-shutting-down",
+                            "its newest volume is on %s, which is being shut down and comes back with it",
+                            node.name()),
+                    java.util.List.of());
         }
         if (node.isLive()) {
             return beginWithLiveWriter(turn, guest, node);
         }
         boolean comesBackOrIsFenced = node.liveness() == SUSPECT || node.liveness() == LAPSED;
         if (comesBackOrIsFenced) {
-            return NextStep.waits(turn, guest, "its newest volume is on " + node.name() + ", which is "
-                    + node.liveness().word(), java.util.List.of());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "writer-not-live",
+                            "its newest volume is on %s, which is %s",
+                            node.name(),
+                            node.liveness().word()),
+                    java.util.List.of());
         }
         boolean leftBehind = node.shutdown() == ShutdownPolicy.FAILOVER && guest.outage() != null;
         boolean awaited = node.liveness() == STOPPED && !leftBehind && !hasLastCopy(state, guest);
         if (awaited && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, "its newest volume is on " + node.name()
-                    + ", which was stopped; start the node, or accept the loss", java.util.List.of());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "writer-stopped",
+                            "its newest volume is on %s, which was stopped; start the node, or accept the loss",
+                            node.name()),
+                    java.util.List.of());
         }
         // Also while it is only in question: the next beat of anyone who was there before answers it.
         boolean cold = state.coldStart() != null;
         if (cold && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, "cold start: its newest volume is on " + node.name()
-                    + ", which is awaited; or accept the loss", java.util.List.of());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "writer-awaited",
+                            "cold start: its newest volume is on %s, which is awaited; or accept the loss",
+                            node.name()),
+                    java.util.List.of());
         }
         return promote(turn, guest);
     }
@@ -82,15 +108,22 @@ public final class Starts {
     private static boolean beginWithoutWriter(Turn turn, GuestState guest, NodeState node) {
         boolean cold = turn.state().coldStart() != null;
         return cold && !guest.lossAccepted()
-                ? NextStep.waits(turn, guest, "cold start: its newest volume was lost with the machine of "
-                        + node.name() + ", and newer copies may come back; or accept the loss", java.util.List.of())
+                ? NextStep.waits(
+                        turn,
+                        guest,
+                        Reason.of(
+                                "writer-replaced",
+                                "cold start: its newest volume was lost with the machine of %s, and newer copies may "
+                                        + "come back; or accept the loss",
+                                node.name()),
+                        java.util.List.of())
                 : promote(turn, guest);
     }
 
     private static boolean beginNew(Turn turn, GuestState guest) {
         Candidates candidates = Candidates.forNewGuest(turn.state(), guest);
         if (candidates.best() == null) {
-            return NextStep.waits(turn, guest, "no node can take it", candidates.refused());
+            return NextStep.waits(turn, guest, Reason.of("no-candidate", "no node can take it"), candidates.refused());
         }
         return usedUp(guest)
                 ? relocate(turn, guest, candidates)
@@ -98,7 +131,7 @@ public final class Starts {
     }
 
     private static boolean start(Turn turn, GuestState guest, NodeState node, boolean newVolume) {
-        String awaited = GuestOrdering.awaited(turn.state(), guest);
+        Reason awaited = GuestOrdering.awaited(turn.state(), guest);
         if (awaited != null) {
             return NextStep.waits(turn, guest, awaited, java.util.List.of());
         }
@@ -121,9 +154,14 @@ public final class Starts {
     }
 
     private static boolean errored(Turn turn, GuestState guest) {
-        turn.decide(Rule.RESTART_POLICY, new GuestEvent.GuestErrored(guest.name(),
-                "failed " + guest.attempts().failures() + " times in a row, last on " + guest.attempts().tried()
-                        + ", and may not be relocated any more", null));
+        turn.decide(
+                Rule.RESTART_POLICY,
+                Reason.of(
+                        "restarts-used-up",
+                        "failed %s times in a row, last on %s, and may not be relocated any more",
+                        guest.attempts().failures(),
+                        guest.attempts().tried()),
+                text -> new GuestEvent.GuestErrored(guest.name(), text, null));
         return true;
     }
 
@@ -133,8 +171,15 @@ public final class Starts {
 
     private static boolean beginWithLiveWriter(Turn turn, GuestState guest, NodeState writer) {
         if (isBeingSetAside(guest, writer) && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, "the disk of " + writer.name() + " went back: its volume there is older than a "
-                    + "copy elsewhere, and is set aside before that is promoted", java.util.List.of());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "disk-went-back",
+                            "the disk of %s went back: its volume there is older than a copy elsewhere, and is set "
+                                    + "aside before that is promoted",
+                            writer.name()),
+                    java.util.List.of());
         }
         if (isBeingSetAside(guest, writer)) {
             return promote(turn, guest);
@@ -172,8 +217,13 @@ public final class Starts {
                         || move.purpose() == Move.Purpose.FAILBACK
                         || move.purpose() == Move.Purpose.EVACUATION && mayStay);
         if (wasSent) {
-            turn.decide(Rule.RESTART_POLICY, new GuestEvent.MoveEnded(guest.name(), false,
-                    "it failed " + guest.attempts().failures() + " times in a row"));
+            turn.decide(
+                    Rule.RESTART_POLICY,
+                    Reason.of(
+                            "failed-at-target",
+                            "it failed %s times in a row",
+                            guest.attempts().failures()),
+                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
             return true;
         }
         return relocate(turn, guest, Candidates.of(turn.state(), guest, writer.name()));
@@ -207,13 +257,22 @@ public final class Starts {
             return promote(turn, guest);
         }
         if (target == null && !mayStay) {
-            return NextStep.waits(turn, guest, "it must leave " + writer.name() + " and no node can take it",
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of("must-leave", "it must leave %s and no node can take it", writer.name()),
                     candidates.refused());
         }
         if (target == null || guest.handFailures() >= MOST_HAND_FAILURES && mayStay) {
-            turn.decide(Rule.PLACEMENT, new GuestEvent.MoveEnded(guest.name(), false, target == null
-                    ? "no node can take it"
-                    : guest.handFailures() + " attempts to send the last increment failed"));
+            turn.decide(
+                    Rule.PLACEMENT,
+                    target == null
+                            ? Reason.of("no-candidate", "no node can take it")
+                            : Reason.of(
+                                    "last-transfer-failed",
+                                    "%s attempts to send the last increment failed",
+                                    guest.handFailures()),
+                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
             return true;
         }
         // A promotion that came to nothing has raised the target's floor, and a rule may leave the guest no other node.
@@ -247,10 +306,14 @@ public final class Starts {
         Candidates candidates = Candidates.of(state, guest, null);
         String best = candidates.best();
         if (best == null) {
-            List<String> byRules = guest.replicas().keySet().stream().filter(node -> state.node(node).isLive())
+            List<Reason> byRules = guest.replicas().keySet().stream().filter(node -> state.node(node).isLive())
                     .map(node -> Affinity.refusal(state, guest, node)).filter(Objects::nonNull).toList();
             if (!byRules.isEmpty()) {
-                return NextStep.waits(turn, guest, "no node can take it: " + String.join(", ", byRules), candidates.refused());
+                return NextStep.waits(
+                        turn,
+                        guest,
+                        Reason.of("refused-by-rules", "no node can take it: %s", Reason.join(", ", byRules)),
+                        candidates.refused());
             }
             boolean byPools = state.settings().nodes().stream().anyMatch(
                     node -> guest.replicas().containsKey(node) && Candidates.isRefusedByPool(state, guest, node));
@@ -258,10 +321,20 @@ public final class Starts {
                     .anyMatch(node -> node.isLive() && GuestLinks.refusal(guest.spec(), node) != null);
             String writer = guest.lastWriter().node();
             boolean gone = !guest.liveCopies().contains(writer);
-            return NextStep.waits(turn, guest, "no live node holds a replica"
-                    + (byPools ? " on a pool that takes guests" : "")
-                    + (byLinks ? " and has a link to the guest's network" : "")
-                    + (gone ? ", and the machine of " + writer + ", which wrote last, was replaced" : ""),
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "no-live-replica",
+                            "no live node holds a replica%s%s%s",
+                            byPools ? Reason.of("on-fit-pool", " on a pool that takes guests") : "",
+                            byLinks ? Reason.of("with-link", " and has a link to the guest's network") : "",
+                            gone
+                                    ? Reason.of(
+                                            "last-writer-replaced",
+                                            ", and the machine of %s, which wrote last, was replaced",
+                                            writer)
+                                    : ""),
                     candidates.refused());
         }
         if (usedUp(guest)) {
@@ -272,28 +345,61 @@ public final class Starts {
         }
         String awaited = GuestLinks.awaited(state, guest, best).orElse(null);
         if (awaited != null && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, awaited + " holds a newer replica than " + best + ", and its link may return in a moment",
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "link-may-return",
+                            "%s holds a newer replica than %s, and its link may return in a moment",
+                            awaited,
+                            best),
                     candidates.refused());
         }
         Snapshot snapshot = guest.replicas().get(best);
         String ahead = TargetsRule.formerTargetAheadOf(state, guest, snapshot).orElse(null);
         if (ahead != null && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, ahead + " holds a newer replica than " + best + "; add " + ahead
-                    + " to replication.targets, or accept the loss", candidates.refused());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "former-target-ahead",
+                            "%s holds a newer replica than %s; add %1$s to replication.targets, or accept the loss",
+                            ahead,
+                            best),
+                    candidates.refused());
         }
-        String rule = Affinity.farAhead(state, guest, best).map(node -> Affinity.refusal(state, guest, node))
+        Reason rule = Affinity.farAhead(state, guest, best).map(node -> Affinity.refusal(state, guest, node))
                 .filter(Objects::nonNull).findFirst().orElse(null);
         if (rule != null && !guest.lossAccepted()) {
-            return NextStep.waits(turn, guest, rule + ", and holds a much newer replica than " + best
-                    + "; change the rule, or accept the loss", candidates.refused());
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "rule-keeps-newer-replica",
+                            "%s, and holds a much newer replica than %s; change the rule, or accept the loss",
+                            rule,
+                            best),
+                    candidates.refused());
         }
         Duration loss = DataLoss.of(state, guest, snapshot);
         Duration most = guest.spec().lossLimit();
         boolean tooMuch = most != null && !guest.lossAccepted() && (loss == null || loss.compareTo(most) > 0);
         if (tooMuch) {
-            return NextStep.waits(turn, guest, MirrorRules.whyNotPromoted(guest) + "promoting " + best + " would lose "
-                    + (loss == null ? "an unknown time" : loss.toMillis() + " ms") + ", more than maxDataLoss "
-                    + most.toMillis() + " ms; accept the loss or bring back " + guest.lastWriter().node(),
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    MirrorRules.withMirror(
+                            guest,
+                            Reason.of(
+                                    "loss-too-large",
+                                    "promoting %s would lose %s, more than maxDataLoss %s ms; accept the loss "
+                                            + "or bring back %s",
+                                    best,
+                                    loss == null
+                                            ? Reason.of("unknown-time", "an unknown time")
+                                            : Reason.of("milliseconds", "%s ms", loss.toMillis()),
+                                    most.toMillis(),
+                                    guest.lastWriter().node())),
                     candidates.refused());
         }
         turn.decide(Rule.PLACEMENT, new GuestEvent.PromoteReplica(

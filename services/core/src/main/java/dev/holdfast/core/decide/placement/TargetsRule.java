@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Snapshot;
@@ -14,17 +15,26 @@ public final class TargetsRule {
     private TargetsRule() {}
 
     /** Why the guest cannot have these targets; null if it can. */
-    public static String refusalOf(ClusterState state, GuestSpecChange change) {
+    public static Reason refusalOf(ClusterState state, GuestSpecChange change) {
         ReplicationPolicy policy = change.spec().replication();
         for (String node : policy.targets()) {
             if (!state.isNode(node)) {
-                return "replication.targets names '" + node + "', which is no node; choose from " + state.settings().nodes();
+                return Reason.of(
+                        "target-unknown",
+                        "replication.targets names '%s', which is no node; choose from %s",
+                        node,
+                        state.settings().nodes());
             }
         }
         for (String node : state.settings().nodes()) {
             if (!policy.isTarget(node) && holdsNewest(state, change, node)) {
-                return "replication.targets " + policy.targets() + " leaves out " + node + ", which holds the newest data of "
-                        + change.spec().name() + "; keep " + node + " in the list until 'guest switchover' has moved the guest";
+                return Reason.of(
+                        "target-left-out",
+                        "replication.targets %s leaves out %s, which holds the newest data of %s; keep %2$s in the "
+                                + "list until 'guest switchover' has moved the guest",
+                        policy.targets(),
+                        node,
+                        change.spec().name());
             }
         }
         return null;

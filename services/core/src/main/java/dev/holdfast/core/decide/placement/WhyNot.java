@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -29,11 +30,11 @@ public final class WhyNot {
         }
         boolean isNew = guest.lastWriter() == null;
         for (String node : state.settings().nodes()) {
-            String reason = isNew || node.equals(guest.lastWriter().node()) && guest.liveCopies().contains(node)
+            Reason reason = isNew || node.equals(guest.lastWriter().node()) && guest.liveCopies().contains(node)
                     ? Candidates.refusalOfNode(state, guest, node)
                     : Candidates.refusalOf(state, guest, node);
             if (reason != null && !guest.mayRunOn(node)) {
-                refusals.add(new Refusal(node, ruleOf(state, guest, state.node(node)), reason));
+                refusals.add(new Refusal(node, ruleOf(state, guest, state.node(node)), reason.text()));
             }
         }
         return refusals;

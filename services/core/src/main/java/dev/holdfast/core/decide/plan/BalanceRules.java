@@ -6,6 +6,7 @@ import dev.holdfast.core.decide.placement.Corrections;
 import dev.holdfast.core.decide.placement.LoadBalance;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.plan.BalancePolicy;
 import dev.holdfast.core.plan.Balancing;
@@ -22,16 +23,19 @@ final class BalanceRules {
 
     static Answer set(Turn turn, String who, BalancePolicy policy) {
         if (policy == null) {
-            return PlanRules.accept(turn, new PlanEvent.BalancingChanged(null, who + " switches balancing off"));
+            return PlanRules.accept(
+                    turn,
+                    Reason.of("balancing-off", "%s switches balancing off", who),
+                    text -> new PlanEvent.BalancingChanged(null, text));
         }
         Balancing before = turn.state().plans().balancing();
         return policy.mistake()
                 .map(Answer::no)
                 .orElseGet(() -> PlanRules.accept(
                         turn,
-                        new PlanEvent.BalancingChanged(
-                                new Balancing(policy, null, before == null ? List.of() : before.moves()),
-                                who + " switches balancing on: " + policy)));
+                        Reason.of("balancing-on", "%s switches balancing on: %s", who, policy.description()),
+                        text -> new PlanEvent.BalancingChanged(
+                                new Balancing(policy, null, before == null ? List.of() : before.moves()), text)));
     }
 
     static void step(Turn turn) {
@@ -46,13 +50,15 @@ final class BalanceRules {
         if (load.isUneven() != (balancing.unevenSince() != null)) {
             turn.decide(
                     Rule.PLACEMENT,
-                    new PlanEvent.BalancingChanged(
+                    load.isUneven()
+                            ? Reason.of("load-uneven", "the load is uneven, in percent: %s", load.loads())
+                            : Reason.of("load-even", "the load is even enough, in percent: %s", load.loads()),
+                    text -> new PlanEvent.BalancingChanged(
                             new Balancing(
                                     balancing.policy(),
                                     load.isUneven() ? state.clock().now() : null,
                                     balancing.moves()),
-                            "the load is " + (load.isUneven() ? "uneven" : "even enough") + ", in percent: "
-                                    + load.loads()));
+                            text));
         } else if (load.isUneven()
                 && PlanRules.hasPassed(
                         state, balancing.unevenSince(), balancing.policy().after())) {
@@ -73,14 +79,19 @@ final class BalanceRules {
             moves.add(now);
             turn.decide(
                     Rule.PLACEMENT,
-                    new PlanEvent.BalancingChanged(
-                            new Balancing(policy, balancing.unevenSince(), moves),
-                            "balancing makes move " + moves.size() + " of at most " + policy.limit() + " a day"));
+                    Reason.of(
+                            "balancing-move",
+                            "balancing makes move %s of at most %s a day",
+                            moves.size(),
+                            policy.limit()),
+                    text -> new PlanEvent.BalancingChanged(
+                            new Balancing(policy, balancing.unevenSince(), moves), text));
             turn.decide(
                     Rule.PLACEMENT,
-                    new GuestEvent.MoveBegun(
+                    step.cause(),
+                    text -> new GuestEvent.MoveBegun(
                             step.guest(),
-                            new Move(Move.Purpose.SWITCHOVER, step.to(), false, 0, step.cause(), !policy.cold())));
+                            new Move(Move.Purpose.SWITCHOVER, step.to(), false, 0, text, !policy.cold())));
         });
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
@@ -33,22 +34,23 @@ final class DisarmRules {
     static Answer disarm(Turn turn, Duration duration, String who, String why) {
         ClusterState state = turn.state();
         if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {
-            return Answer.no("the time must be more than 0s and at most " + DurationText.of(LONGEST));
+            return Answer.no(Reason.of(
+                    "disarm-duration", "the time must be more than 0s and at most %s", DurationText.of(LONGEST)));
         }
-        String obstacle = state.settings().disarmed() ? null : obstacle(state);
+        Reason obstacle = state.settings().disarmed() ? null : obstacle(state);
         if (obstacle != null) {
             return Answer.no(obstacle);
         }
         Answer answer = PlanRules.accept(
                 turn,
-                new PlanEvent.DisarmingChanged(
-                        new Disarming(who, why, state.clock().now().plus(duration)),
-                        who + " disarms the cluster for " + DurationText.of(duration) + ": " + why));
-        set(turn, true, who, why);
+                Reason.of("disarmed-by", "%s disarms the cluster for %s: %s", who, DurationText.of(duration), why),
+                text -> new PlanEvent.DisarmingChanged(
+                        new Disarming(who, why, state.clock().now().plus(duration)), text));
+        set(turn, true, who, stated(why));
         return answer;
     }
 
-    private static String obstacle(ClusterState state) {
+    private static Reason obstacle(ClusterState state) {
         List<String> busy = PlanRules.nodes(
                 state,
                 node -> NodeFencing.of(node).cut() != null
@@ -59,8 +61,10 @@ final class DisarmRules {
                                         || node.settingsVersion()
                                                 != state.settings().version()));
         if (!busy.isEmpty()) {
-            return String.join(", ", busy)
-                    + " is silent, being fenced or tested, or has older settings; ask again when that is over";
+            return Reason.of(
+                    "nodes-busy",
+                    "%s is silent, being fenced or tested, or has older settings; ask again when that is over",
+                    String.join(", ", busy));
         }
         if (state.plans().disarming() != null) {
             return null;
@@ -70,31 +74,39 @@ final class DisarmRules {
 
     static Answer arm(Turn turn, String who, String why) {
         if (turn.state().plans().disarming() == null) {
-            return Answer.yes("the cluster is armed already");
+            return Answer.yes(Reason.of("already-armed", "the cluster is armed already"));
         }
-        set(turn, false, who, why);
-        return Answer.yes("the cluster is armed once every node holds its lease again, or is proven off");
+        set(turn, false, who, stated(why));
+        return Answer.yes(
+                Reason.of("arming", "the cluster is armed once every node holds its lease again, or is proven off"));
     }
 
-    private static void set(Turn turn, boolean disarmed, String who, String why) {
+    private static Reason stated(String why) {
+        return Reason.of("stated-by-operator", "%s", why);
+    }
+
+    private static void set(Turn turn, boolean disarmed, String who, Reason why) {
         if (turn.state().settings().disarmed() != disarmed) {
             turn.decide(
                     Rule.OPERATOR,
-                    new ClusterEvent.SettingsApplied(turn.state().settings().nextDisarmed(disarmed, who, why)));
+                    why,
+                    text -> new ClusterEvent.SettingsApplied(
+                            turn.state().settings().nextDisarmed(disarmed, who, text)));
             if (!disarmed) {
-                postpone(turn, PROBES, who + " arms the cluster");
+                postpone(turn, PROBES, Reason.of("armed-by", "%s arms the cluster", who));
             }
         }
     }
 
-    private static void postpone(Turn turn, Duration time, String says) {
+    private static void postpone(Turn turn, Duration time, Reason says) {
         Disarming old = turn.state().plans().disarming();
         turn.decide(
                 Rule.OPERATOR,
-                new PlanEvent.DisarmingChanged(
+                says,
+                text -> new PlanEvent.DisarmingChanged(
                         new Disarming(
                                 old.who(), old.why(), turn.state().clock().now().plus(time)),
-                        says));
+                        text));
     }
 
     /** @param passed since the last step; that is long if the log stood still */
@@ -111,12 +123,18 @@ final class DisarmRules {
             }
         } else if (passed.compareTo(state.settings().timing().lease()) > 0
                 && PlanRules.hasPassed(state, disarming.until(), CALM.negated())) {
-            postpone(turn, CALM, "the log stood still, so the cluster stays disarmed for " + DurationText.of(CALM));
+            postpone(
+                    turn,
+                    CALM,
+                    Reason.of(
+                            "arming-postponed",
+                            "the log stood still, so the cluster stays disarmed for %s",
+                            DurationText.of(CALM)));
         } else if (PlanRules.hasPassed(state, disarming.until(), Duration.ZERO)
                 && PlanRules.nodes(state, node -> node.mayRunWhatItNames() && !node.isLive())
                         .isEmpty()) {
             // While a node is silent, somebody may still be at the cables.
-            set(turn, false, "holdfast", "the time is over");
+            set(turn, false, "holdfast", Reason.of("disarm-expired", "the time is over"));
         }
     }
 
@@ -133,8 +151,8 @@ final class DisarmRules {
     private static void finish(Turn turn) {
         turn.decide(
                 Rule.OPERATOR,
-                new PlanEvent.DisarmingChanged(
-                        null, "the cluster is armed: every node holds its lease, or is proven off"));
+                Reason.of("armed", "the cluster is armed: every node holds its lease, or is proven off"),
+                text -> new PlanEvent.DisarmingChanged(null, text));
         for (GuestState guest : turn.state().guests().values()) {
             if (guest.plan().silent()
                     && guest.isWanted()
@@ -142,11 +160,8 @@ final class DisarmRules {
                     && guest.phase() instanceof GuestPhase.Running running) {
                 turn.decide(
                         Rule.RESTART_POLICY,
-                        GuestEvent.StopGuest.of(
-                                guest.name(),
-                                running.runner(),
-                                true,
-                                "it does not answer now that the cluster is armed"));
+                        Reason.of("silent-after-arming", "it does not answer now that the cluster is armed"),
+                        text -> GuestEvent.StopGuest.of(guest.name(), running.runner(), true, text));
             }
         }
     }

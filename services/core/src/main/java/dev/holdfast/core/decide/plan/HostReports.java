@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.plan;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.PlanFold;
 import dev.holdfast.core.message.HostReport;
@@ -50,12 +51,10 @@ public final class HostReports {
         if (!now.equals(before)) {
             turn.decide(
                     Rule.OWN_REPORT,
-                    new PlanEvent.HostChanged(
-                            node.name(),
-                            now,
-                            isNews
-                                    ? "the UPS of " + node.name() + " " + ups.says()
-                                    : node.name() + " reports what its host has and allows"));
+                    isNews
+                            ? Reason.of("ups-changed", "the UPS of %s %s", node.name(), ups.says())
+                            : Reason.of("host-reported", "%s reports what its host has and allows", node.name()),
+                    text -> new PlanEvent.HostChanged(node.name(), now, text));
         }
     }
 

@@ -5,7 +5,8 @@ import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Corrections;
-import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RulesVersion;
@@ -13,6 +14,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Answers the commands of planned work, and takes its steps as the cluster's clock moves. */
@@ -25,7 +27,7 @@ public final class PlanRules {
 
     public static Answer answer(Turn turn, OperatorCommand command, OperatorCommand.PlanRequest request) {
         if (!turn.state().hasRules(RulesVersion.V3)) {
-            return Answer.no("the nodes have not reported yet; ask again in a moment");
+            return Answer.no(Reason.of("nodes-not-reported", "the nodes have not reported yet; ask again in a moment"));
         }
         String who = StoredText.of(command.who());
         return switch (request) {
@@ -58,9 +60,9 @@ public final class PlanRules {
     }
 
     /** Decides it, and answers with its words. */
-    static Answer accept(Turn turn, PlanEvent event) {
-        turn.decide(Rule.OPERATOR, event);
-        return Answer.yes(event.says());
+    static Answer accept(Turn turn, Reason reason, Function<String, Event> event) {
+        turn.decide(Rule.OPERATOR, reason, event);
+        return Answer.yes(reason);
     }
 
     static boolean hasPassed(ClusterState state, Duration since, Duration time) {

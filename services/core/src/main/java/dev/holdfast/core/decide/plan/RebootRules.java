@@ -8,6 +8,7 @@ import dev.holdfast.core.decide.membership.NodeCommands;
 import dev.holdfast.core.decide.membership.VoterSync;
 import dev.holdfast.core.decide.placement.Corrections;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
@@ -50,20 +51,29 @@ final class RebootRules {
                         .filter(facts -> facts.mayReboot()
                                 && (request.run() == null || facts.mayRun().contains(request.run())))
                         .isEmpty());
-        String obstacle = Optional.ofNullable(state.plans().underWay())
+        Reason obstacle = Optional.ofNullable(state.plans().underWay())
                 .or(() -> trouble(state, ""))
                 .orElse(null);
         if (obstacle != null || !unwilling.isEmpty()) {
             return Answer.no(
                     obstacle != null
                             ? obstacle
-                            : "host.yaml on " + String.join(", ", unwilling)
-                                    + " does not allow it; it needs a line 'reboot'"
-                                    + (request.run() == null ? "" : ", and exactly this command under 'run'"));
+                            : Reason.of(
+                                    "reboot-not-allowed",
+                                    "host.yaml on %s does not allow it; it needs a line 'reboot'%s",
+                                    String.join(", ", unwilling),
+                                    request.run() == null
+                                            ? ""
+                                            : Reason.of("run-not-allowed", ", and exactly this command under 'run'")));
         }
         return PlanRules.accept(
                 turn,
-                new PlanEvent.RebootChanged(
+                Reason.of(
+                        "reboot-begun",
+                        "%s reboots %s, one after the other",
+                        who,
+                        String.join(", ", state.settings().nodes())),
+                text -> new PlanEvent.RebootChanged(
                         new RollingReboot(
                                 who,
                                 request.run(),
@@ -74,34 +84,45 @@ final class RebootRules {
                                 state.clock().now().minus(SETTLING),
                                 0,
                                 null),
-                        who + " reboots " + String.join(", ", state.settings().nodes()) + ", one after the other"));
+                        text));
     }
 
     /** A node that may be updating or going down must not get guests. */
     static Answer cancel(Turn turn, String who) {
         RollingReboot reboot = turn.state().plans().reboot();
         if (reboot == null) {
-            return Answer.yes("no rolling reboot is under way");
+            return Answer.yes(Reason.of("no-reboot", "no rolling reboot is under way"));
         }
         if (reboot.stage() == Stage.DRAINING) {
             NodeCommands.endMaintenance(turn, turn.state().node(reboot.node()));
         }
         return PlanRules.accept(
                 turn,
-                new PlanEvent.RebootChanged(
-                        null,
-                        who + " ends the rolling reboot"
-                                + (turn.state().node(reboot.node()).maintenance()
-                                        ? "; when " + reboot.node() + " is well, run 'node maintenance off "
-                                                + reboot.node() + "'"
-                                        : "")));
+                Reason.of(
+                        "reboot-cancelled",
+                        "%s ends the rolling reboot%s",
+                        who,
+                        turn.state().node(reboot.node()).maintenance()
+                                ? Reason.of(
+                                        "maintenance-remains",
+                                        "; when %s is well, run 'node maintenance off %1$s'",
+                                        reboot.node())
+                                : ""),
+                text -> new PlanEvent.RebootChanged(null, text));
     }
 
     static void hear(Turn turn, HostReport report) {
         RollingReboot reboot = turn.state().plans().reboot();
         if (reboot != null && reboot.node().equals(report.node()) && reboot.order() == report.order()) {
             if (report.failure() != null) {
-                halt(turn, reboot, "on " + report.node() + ", " + StoredText.masked(report.failure()));
+                halt(
+                        turn,
+                        reboot,
+                        Reason.of(
+                                "host-command-failed",
+                                "on %s, %s",
+                                report.node(),
+                                StoredText.masked(report.failure())));
             } else if (reboot.stage() == Stage.UPDATING) {
                 advance(turn, reboot, Stage.UPDATED);
             }
@@ -114,23 +135,23 @@ final class RebootRules {
         if (reboot == null || reboot.stage() == Stage.HALTED) {
             return;
         }
-        Optional<String> trouble = trouble(state, reboot.stage() == Stage.WAITING ? "" : reboot.node())
+        Optional<Reason> trouble = trouble(state, reboot.stage() == Stage.WAITING ? "" : reboot.node())
                 .or(() -> stuck(state, reboot));
-        Optional<String> awaited = awaited(state, reboot);
+        Optional<Reason> awaited = awaited(state, reboot);
         if (trouble.isPresent()) {
             halt(turn, reboot, trouble.get());
         } else if (awaited.isEmpty()) {
             goOn(turn, reboot);
         } else if (PlanRules.hasPassed(state, reboot.since(), LONGEST)
                 && first(state, guest -> guest.openMigration().isPresent()).isEmpty()) {
-            halt(turn, reboot, "after " + DurationText.of(LONGEST) + ", " + awaited.get());
+            halt(turn, reboot, Reason.of("reboot-timeout", "after %s, %s", DurationText.of(LONGEST), awaited.get()));
         }
     }
 
     /** What halts it at once. A node that is only suspect is waited for. */
-    private static Optional<String> trouble(ClusterState state, String atWork) {
+    private static Optional<Reason> trouble(ClusterState state, String atWork) {
         if (state.plans().stop() != null) {
-            return Optional.of("the whole cluster is stopped");
+            return Optional.of(Reason.of("whole-cluster-stopped", "the whole cluster is stopped"));
         }
         return PlanRules.nodes(
                         state,
@@ -141,30 +162,37 @@ final class RebootRules {
                 .stream()
                 .findFirst()
                 .map(state::node)
-                .map(node -> node.name() + " is "
-                        + (node.isLive() ? node.closed() : node.liveness().word()))
+                .map(node -> Reason.of(
+                        "node-unavailable",
+                        "%s is %s",
+                        node.name(),
+                        node.isLive() ? node.closed() : node.liveness().word()))
                 .or(() -> PlanRules.nodes(state, node -> state.plans().ups(node).isOnBattery()).stream()
                         .findFirst()
-                        .map(node -> node + " runs on battery"))
+                        .map(node -> Reason.of("on-battery", "%s runs on battery", node)))
                 .or(() -> first(
                                 state,
                                 guest -> guest.phase() instanceof GuestPhase.Errored
                                         && guest.requested() == RequestedState.STARTED)
-                        .map(name -> name + " is in error"))
+                        .map(name -> Reason.of("guest-in-error", "%s is in error", name)))
                 .or(() -> first(
                                 state,
                                 guest -> guest.requested() == RequestedState.IGNORED
                                         && !guest.runners().isEmpty())
-                        .map(name -> name + " is ignored, so it would not be moved"))
+                        .map(name -> Reason.of("ignored-guest-stays", "%s is ignored, so it would not be moved", name)))
                 .or(() -> first(
                                 state,
                                 guest -> guest.isWanted() && guest.replication().isPaused())
-                        .map(name -> "the replication of " + name + " is paused; run 'replicate resume " + name + "'"));
+                        .map(name -> Reason.of(
+                                "resume-replication",
+                                "the replication of %s is paused; run 'replicate resume %1$s'",
+                                name)));
     }
 
-    private static Optional<String> stuck(ClusterState state, RollingReboot reboot) {
+    private static Optional<Reason> stuck(ClusterState state, RollingReboot reboot) {
         if (reboot.stage() != Stage.WAITING && !state.node(reboot.node()).maintenance()) {
-            return Optional.of("somebody has ended the maintenance of " + reboot.node());
+            return Optional.of(
+                    Reason.of("maintenance-lost", "somebody has ended the maintenance of %s", reboot.node()));
         }
         return state.guestsOn(reboot.node()).stream()
                 .filter(guest -> reboot.stage() == Stage.DRAINING
@@ -172,42 +200,49 @@ final class RebootRules {
                         && guest.move() == null
                         && PlanRules.hasPassed(state, reboot.since(), NO_PLACE))
                 .findFirst()
-                .map(guest -> guest.name() + " cannot leave: " + guest.waiting().reason());
+                .map(guest -> Reason.of(
+                        "guest-cannot-leave",
+                        "%s cannot leave: %s",
+                        guest.name(),
+                        guest.waiting().reason()));
     }
 
-    private static Optional<String> awaited(ClusterState state, RollingReboot reboot) {
+    private static Optional<Reason> awaited(ClusterState state, RollingReboot reboot) {
         NodeState node = state.node(reboot.node());
         return switch (reboot.stage()) {
             case WAITING ->
-                PlanRules.hasPassed(state, reboot.since(), SETTLING) ? unwell(state, "") : Optional.of("it settles");
+                PlanRules.hasPassed(state, reboot.since(), SETTLING)
+                        ? unwell(state, "")
+                        : Optional.of(Reason.of("settling", "it settles"));
             case DRAINING, UPDATED ->
                 Departure.holding(state, node.name()).stream()
                         .findFirst()
-                        .map(guest -> guest.name() + " is still on " + node.name())
+                        .map(guest -> Reason.of("guest-still-there", "%s is still on %s", guest.name(), node.name()))
                         .or(() -> unwell(state, node.name()));
-            case UPDATING, HALTED -> Optional.of("the command has not ended on " + node.name());
+            case UPDATING, HALTED ->
+                Optional.of(Reason.of("host-command-running", "the command has not ended on %s", node.name()));
             case REBOOTING ->
-                Optional.of(node.name() + " is not back")
+                Optional.of(Reason.of("node-not-back", "%s is not back", node.name()))
                         .filter(_ -> !node.isLive() || node.incarnation().boot() == reboot.boot());
         };
     }
 
     /** Why the cluster is not whole, or could not do without that node. */
-    private static Optional<String> unwell(ClusterState state, String without) {
+    private static Optional<Reason> unwell(ClusterState state, String without) {
         return Optional.ofNullable(state.whyHalted())
                 .or(() -> PlanRules.nodes(state, node -> !node.isLive()).stream()
                         .findFirst()
-                        .map(node -> node + " is not live"))
+                        .map(node -> Reason.of("node-not-live", "%s is not live", node)))
                 .or(() -> Optional.ofNullable(VoterSync.whyNeeded(state, without)))
                 .or(() -> first(
                                 state,
                                 guest -> guest.isWanted()
                                         && (!GuestFindings.answers(guest) || Corrections.isUnderWay(guest)))
-                        .map(name -> name + " moves or does not answer"))
+                        .map(name -> Reason.of("guest-unsettled", "%s moves or does not answer", name)))
                 .or(() -> first(state, guest -> guest.isWanted() && !isProtected(state, guest, without))
-                        .map(name -> name + " lacks a replica or its mirror"))
+                        .map(name -> Reason.of("guest-unprotected", "%s lacks a replica or its mirror", name)))
                 .or(() -> first(state, guest -> Corrections.isAboutToReturn(state, guest))
-                        .map(name -> name + " has not returned"));
+                        .map(name -> Reason.of("guest-not-returned", "%s has not returned", name)));
     }
 
     private static boolean isProtected(ClusterState state, GuestState guest, String without) {
@@ -232,7 +267,10 @@ final class RebootRules {
     private static void goOn(Turn turn, RollingReboot reboot) {
         NodeState node = turn.state().node(reboot.node());
         if (reboot.left().isEmpty()) {
-            turn.decide(Rule.OPERATOR, new PlanEvent.RebootChanged(null, "all hosts are rebooted"));
+            turn.decide(
+                    Rule.OPERATOR,
+                    Reason.of("reboot-complete", "all hosts are rebooted"),
+                    text -> new PlanEvent.RebootChanged(null, text));
         } else if (reboot.stage() == Stage.WAITING) {
             advance(turn, reboot, Stage.DRAINING);
             NodeCommands.beginMaintenance(turn, node);
@@ -252,16 +290,29 @@ final class RebootRules {
         }
     }
 
-    private static void halt(Turn turn, RollingReboot reboot, String why) {
-        advance(turn, reboot.with(RollingReboot::trouble, why), Stage.HALTED);
+    private static void halt(Turn turn, RollingReboot reboot, Reason why) {
+        Reason reason = Reason.of("reboot-halted", "rolling reboot: halted: %s", why);
+        String trouble = turn.recordedEvent(reason, PlanEvent.RebootChanged.class)
+                .map(PlanEvent.RebootChanged::reboot)
+                .map(RollingReboot::trouble)
+                .orElseGet(() -> turn.textOf(why));
+        RollingReboot halted = at(turn.state(), reboot.with(RollingReboot::trouble, trouble), Stage.HALTED);
+        turn.decide(Rule.OPERATOR, reason, text -> new PlanEvent.RebootChanged(halted, text));
     }
 
     private static void advance(Turn turn, RollingReboot reboot, Stage stage) {
-        RollingReboot next = reboot.toBuilder()
+        RollingReboot next = at(turn.state(), reboot, stage);
+        turn.decide(
+                Rule.OPERATOR,
+                Reason.of("reboot-advanced", "rolling reboot: %s", next.progress()),
+                text -> new PlanEvent.RebootChanged(next, text));
+    }
+
+    private static RollingReboot at(ClusterState state, RollingReboot reboot, Stage stage) {
+        return reboot.toBuilder()
                 .set(RollingReboot::stage, stage)
-                .set(RollingReboot::order, turn.state().decisions() + 1)
-                .set(RollingReboot::since, turn.state().clock().now())
+                .set(RollingReboot::order, state.decisions() + 1)
+                .set(RollingReboot::since, state.clock().now())
                 .build();
-        turn.decide(Rule.OPERATOR, new PlanEvent.RebootChanged(next, "rolling reboot: " + next));
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Starts;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
@@ -43,18 +44,21 @@ final class StopRules {
         List<String> unwilling =
                 PlanRules.nodes(state, node -> powerOff && !isRepeated && node.isLive() && !mayPowerOff(state, node));
         if (!unwilling.isEmpty()) {
-            return Answer.no("host.yaml on " + String.join(", ", unwilling)
-                    + " has no line 'poweroff'; add it, or leave out --poweroff");
+            return Answer.no(Reason.of(
+                    "power-off-not-allowed",
+                    "host.yaml on %s has no line 'poweroff'; add it, or leave out --poweroff",
+                    String.join(", ", unwilling)));
         }
         return isGoingOff(state)
-                ? Answer.yes("the hosts are going off already")
+                ? Answer.yes(Reason.of("already-going-off", "the hosts are going off already"))
                 : begin(turn, who, true, false, powerOff);
     }
 
     static Answer begin(Turn turn, String who, boolean byPerson, boolean byUps, boolean powerOff) {
         return PlanRules.accept(
                 turn,
-                new PlanEvent.StopChanged(
+                Reason.of("stop-begun", "%s stops the whole cluster", who),
+                text -> new PlanEvent.StopChanged(
                         new ClusterStop(
                                 who,
                                 byPerson,
@@ -63,20 +67,24 @@ final class StopRules {
                                 Stage.STOPPING,
                                 turn.state().clock().now(),
                                 boots(turn.state())),
-                        who + " stops the whole cluster"));
+                        text));
     }
 
     static Answer start(Turn turn, String who) {
         if (turn.state().plans().stop() == null) {
-            return Answer.yes("the cluster is not stopped");
+            return Answer.yes(Reason.of("cluster-not-stopped", "the cluster is not stopped"));
         }
         return isGoingOff(turn.state())
-                ? Answer.no("the hosts are going off; switch them on, and the cluster starts by itself")
-                : end(turn, who + " asks for it");
+                ? Answer.no(Reason.of(
+                        "hosts-going-off", "the hosts are going off; switch them on, and the cluster starts by itself"))
+                : end(turn, Reason.of("start-asked", "%s asks for it", who));
     }
 
-    static Answer end(Turn turn, String why) {
-        return PlanRules.accept(turn, new PlanEvent.StopChanged(null, "the cluster starts again: " + why));
+    static Answer end(Turn turn, Reason why) {
+        return PlanRules.accept(
+                turn,
+                Reason.of("stop-ended", "the cluster starts again: %s", why),
+                text -> new PlanEvent.StopChanged(null, text));
     }
 
     static boolean isGoingOff(ClusterState state) {
@@ -108,11 +116,17 @@ final class StopRules {
                 node.isLive() && node.incarnation().boot() > stop.boots().getOrDefault(node.name(), -1L);
         if (PlanRules.isMajority(state, isBack)) {
             if (state.coldStart() == null && !isGoingOff(state)) {
-                end(turn, String.join(", ", PlanRules.nodes(state, isBack)) + " have booted");
+                end(
+                        turn,
+                        Reason.of("hosts-booted", "%s have booted", String.join(", ", PlanRules.nodes(state, isBack))));
             }
         } else if (stop.stage() == Stage.STOPPING
                 && state.guests().values().stream().noneMatch(guest -> isYetToStop(state, guest))) {
-            advance(turn, stop, Stage.COPYING, "the guests have stopped; last copies are made");
+            advance(
+                    turn,
+                    stop,
+                    Stage.COPYING,
+                    Reason.of("stop-copying", "the guests have stopped; last copies are made"));
             state.guests().values().forEach(guest -> copy(turn, guest));
         } else if (stop.stage() == Stage.COPYING) {
             finish(turn, stop);
@@ -180,11 +194,11 @@ final class StopRules {
                                         && !stop.byUps()
                                 ? ON_MAINS
                                 : ON_BATTERY)) {
-            advance(turn, stop, Stage.STOPPED, "the cluster is stopped" + ClusterStop.leftOut(state));
+            advance(turn, stop, Stage.STOPPED, ClusterStop.outcome(state));
         }
     }
 
-    private static void advance(Turn turn, ClusterStop stop, Stage stage, String says) {
+    private static void advance(Turn turn, ClusterStop stop, Stage stage, Reason says) {
         ClusterState state = turn.state();
         Map<String, Long> boots = new HashMap<>(boots(state));
         if (stage == Stage.STOPPED && stop.byUps()) {
@@ -194,7 +208,8 @@ final class StopRules {
         }
         turn.decide(
                 Rule.OPERATOR,
-                new PlanEvent.StopChanged(
+                says,
+                text -> new PlanEvent.StopChanged(
                         new ClusterStop(
                                 stop.who(),
                                 stop.byPerson(),
@@ -203,7 +218,7 @@ final class StopRules {
                                 stage,
                                 state.clock().now(),
                                 boots),
-                        says));
+                        text));
     }
 
     private static Map<String, Long> boots(ClusterState state) {

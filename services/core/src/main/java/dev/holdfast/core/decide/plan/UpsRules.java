@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.NodeCommands;
 import dev.holdfast.core.decide.placement.GuestOrdering;
 import dev.holdfast.core.event.PlanEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.HostState;
@@ -85,7 +86,7 @@ final class UpsRules {
     /** What a person has stopped does not start again only because the power returns. */
     private static void withdraw(Turn turn, ClusterStop stop) {
         if (!stop.byPerson()) {
-            StopRules.end(turn, "the power is back");
+            StopRules.end(turn, Reason.of("power-back", "the power is back"));
         } else if (stop.stage() != ClusterStop.Stage.STOPPED) {
             StopRules.begin(turn, stop.who(), true, false, false);
         }
@@ -118,16 +119,14 @@ final class UpsRules {
                 && turn.state().plans().stop() == null) {
             turn.decide(
                     Rule.OWN_REPORT,
-                    new PlanEvent.HostChanged(
-                            node.name(),
-                            host.with(HostState::drained, true),
-                            node.name() + " is drained, because its UPS is nearly empty"));
+                    Reason.of("drained-on-battery", "%s is drained, because its UPS is nearly empty", node.name()),
+                    text -> new PlanEvent.HostChanged(node.name(), host.with(HostState::drained, true), text));
             NodeCommands.beginMaintenance(turn, node);
         } else if (host.drained() && hasMains(host)) {
             turn.decide(
                     Rule.OWN_REPORT,
-                    new PlanEvent.HostChanged(
-                            node.name(), host.with(HostState::drained, false), node.name() + " has power again"));
+                    Reason.of("node-has-power", "%s has power again", node.name()),
+                    text -> new PlanEvent.HostChanged(node.name(), host.with(HostState::drained, false), text));
             NodeCommands.endMaintenance(turn, node);
         }
     }

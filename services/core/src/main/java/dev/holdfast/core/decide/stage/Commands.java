@@ -18,8 +18,8 @@ import dev.holdfast.core.decide.placement.Restores;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.decide.placement.SnapshotRules;
 import dev.holdfast.core.decide.plan.PlanRules;
-import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
@@ -42,7 +42,7 @@ public final class Commands {
         if (turn.state().answered().contains(command.id())) {
             return;
         }
-        String changed = SeenRule.refusalOf(turn.state(), command);
+        Reason changed = SeenRule.refusalOf(turn.state(), command);
         if (changed != null) {
             answer(turn, command, Answer.no(changed));
             return;
@@ -100,7 +100,11 @@ public final class Commands {
         String name = command.request().target();
         GuestState guest = turn.state().guests().get(name);
         Answer answer = guest == null
-                ? Answer.no("no guest '" + name + "'; the guests are " + turn.state().guests().keySet())
+                ? Answer.no(Reason.of(
+                        "no-such-guest",
+                        "no guest '%s'; the guests are %s",
+                        name,
+                        turn.state().guests().keySet()))
                 : verb.apply(guest);
         answer(turn, command, answer);
     }
@@ -113,22 +117,26 @@ public final class Commands {
     }
 
     private static void answer(Turn turn, OperatorCommand command, Answer answer) {
-        turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
-                command.id(), command.request().target(), answer.accepted(), answer.text()));
+        answer.give(turn, command.id(), command.request().target());
     }
 
     private static Answer remove(Turn turn, GuestState guest, boolean leaveRunning) {
         if (!guest.removing()) {
             turn.decide(Rule.OPERATOR, new GuestEvent.GuestRemoving(guest.name(), leaveRunning));
         }
-        return Answer.yes(leaveRunning
-                ? guest.name() + " is left as it is, and forgotten once nothing can run it; its volumes stay"
-                : guest.name() + " is stopped and forgotten; its volumes stay");
+        return Answer.yes(
+                leaveRunning
+                        ? Reason.of(
+                                "guest-left-running",
+                                "%s is left as it is, and forgotten once nothing can run it; its volumes stay",
+                                guest.name())
+                        : Reason.of("guest-removed", "%s is stopped and forgotten; its volumes stay", guest.name()));
     }
 
     private static Answer start(Turn turn, GuestState guest) {
         if (guest.phase() instanceof GuestPhase.Errored errored) {
-            return Answer.no(guest.name() + " is in error (" + errored.reason() + "); clear it first");
+            return Answer.no(
+                    Reason.of("clear-first", "%s is in error (%s); clear it first", guest.name(), errored.reason()));
         }
         boolean failedUnseen = guest.requested() == RequestedState.IGNORED
                 && guest.phase() instanceof GuestPhase.Running running
@@ -137,101 +145,117 @@ public final class Commands {
                 && guest.supervised().maintenance() == null;
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.STARTED));
         if (failedUnseen) {
-            stopAgain(turn, guest, true, "it did not answer while it was ignored");
+            stopAgain(turn, guest, true, Reason.of("silent-while-ignored", "it did not answer while it was ignored"));
         }
-        return Answer.yes(guest.name() + " is wanted started"
-                + (turn.state().plans().stop() == null ? "" : "; the whole cluster is stopped until 'cluster start'"));
+        return Answer.yes(Reason.of(
+                "start-requested",
+                "%s is wanted started%s",
+                guest.name(),
+                turn.state().plans().stop() == null
+                        ? ""
+                        : Reason.of("start-held", "; the whole cluster is stopped until 'cluster start'")));
     }
 
     private static Answer stop(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.STOPPED));
-        return Answer.yes(guest.name() + " is wanted stopped");
+        return Answer.yes(Reason.of("stop-requested", "%s is wanted stopped", guest.name()));
     }
 
     private static Answer disable(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.DISABLED));
         clearError(turn, guest);
-        return Answer.yes(guest.name() + " is disabled");
+        return Answer.yes(Reason.of("guest-disabled", "%s is disabled", guest.name()));
     }
 
     private static Answer ignore(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.IGNORED));
-        return Answer.yes(guest.name() + " is left as it is; nothing is decided about it");
+        return Answer.yes(Reason.of("guest-ignored", "%s is left as it is; nothing is decided about it", guest.name()));
     }
 
     /** What did not end when it was told to is told once more. */
     public static void clearError(Turn turn, GuestState guest) {
         if (guest.phase() instanceof GuestPhase.Errored) {
             turn.decide(Rule.OPERATOR, new GuestEvent.ErrorCleared(guest.name()));
-            stopAgain(turn, guest, false, "its error is cleared");
+            stopAgain(turn, guest, false, Reason.of("error-cleared-stop", "its error is cleared"));
         }
     }
 
-    private static void stopAgain(Turn turn, GuestState guest, boolean failing, String why) {
+    private static void stopAgain(Turn turn, GuestState guest, boolean failing, Reason why) {
         for (Runner runner : guest.runners()) {
-            turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, failing, why));
+            turn.decide(Rule.OPERATOR, why, text -> GuestEvent.StopGuest.of(guest.name(), runner, failing, text));
         }
     }
 
     private static Answer clear(Turn turn, GuestState guest) {
         if (!(guest.phase() instanceof GuestPhase.Errored) && guest.supervised().keepsRestarting(turn.state().clock().now())) {
             turn.decide(Rule.OPERATOR, new SupervisionEvent.RestartsForgotten(guest.name()));
-            return Answer.yes(guest.name() + "'s restarts are forgotten");
+            return Answer.yes(Reason.of("restarts-forgotten", "%s's restarts are forgotten", guest.name()));
         }
         if (!(guest.phase() instanceof GuestPhase.Errored)) {
-            return Answer.no(guest.name() + " is not in error");
+            return Answer.no(Reason.of("not-in-error", "%s is not in error", guest.name()));
         }
         clearError(turn, guest);
-        return Answer.yes(guest.name() + "'s error is cleared");
+        return Answer.yes(Reason.of("error-cleared", "%s's error is cleared", guest.name()));
     }
 
     private static Answer acceptLoss(Turn turn, GuestState guest) {
         if (guest.waiting() == null) {
-            return Answer.no(guest.name() + " does not wait for anything");
+            return Answer.no(Reason.of("not-waiting", "%s does not wait for anything", guest.name()));
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.LossAccepted(guest.name()));
-        return Answer.yes("the loss of " + guest.name() + "'s newest data is accepted");
+        return Answer.yes(Reason.of("loss-accepted", "the loss of %s's newest data is accepted", guest.name()));
     }
 
     private static Answer switchover(Turn turn, GuestState guest, OperatorCommand.Switchover asked) {
         String to = asked.to();
         if (guest.requested() == RequestedState.IGNORED) {
-            return Answer.no(guest.name() + " is ignored; request that it is started first");
+            return Answer.no(Reason.of("start-first", "%s is ignored; request that it is started first", guest.name()));
         }
         if (guest.phase() instanceof GuestPhase.Idle && !guest.isWanted() && !guest.removing() && to != null) {
             return goesThereWhenStarted(turn, guest, to);
         }
         if (!(guest.phase() instanceof GuestPhase.Running running)) {
-            return Answer.no(guest.name() + " is not running");
+            return Answer.no(Reason.of("not-running", "%s is not running", guest.name()));
         }
         if (guest.move() != null) {
-            return Answer.no(guest.name() + " is moving already");
+            return Answer.no(Reason.of("already-moving", "%s is moving already", guest.name()));
         }
         ClusterState state = turn.state();
-        String obstacle = obstacleToMoving(state, guest, running);
+        Reason obstacle = obstacleToMoving(state, guest, running);
         if (obstacle != null) {
             return Answer.no(obstacle);
         }
         if (to == null) {
             if (Candidates.of(state, guest, running.runner().node()).best() == null) {
-                return Answer.no("no node can take " + guest.name() + ": "
-                        + String.join("; ", Candidates.of(state, guest, running.runner().node()).refused()));
+                return Answer.no(Reason.of(
+                        "no-node-for-guest",
+                        "no node can take %s: %s",
+                        guest.name(),
+                        Reason.join(
+                                "; ",
+                                Candidates.of(state, guest, running.runner().node())
+                                        .refused())));
             }
         } else {
-            String refusal = to.equals(running.runner().node())
-                    ? guest.name() + " runs on " + to + " already"
+            Reason refusal = to.equals(running.runner().node())
+                    ? Reason.of("already-there", "%s runs on %s already", guest.name(), to)
                     : Candidates.refusalOf(state, guest, to);
             if (refusal != null) {
                 return Answer.no(refusal);
             }
             if (wouldGoBack(guest, running, to)) {
-                return Answer.no(guest.name() + " prefers " + running.runner().node() + " to " + to
-                        + " and would go back at once; set nodes.failback=false first");
+                return Answer.no(Reason.of(
+                        "would-fail-back",
+                        "%s prefers %s to %s and would go back at once; set nodes.failback=false first",
+                        guest.name(),
+                        running.runner().node(),
+                        to));
             }
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
                 guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond(), null, false)));
-        return Answer.yes(guest.name() + " moves" + (to == null ? "" : " to " + to));
+        return Answer.yes(Reason.of(
+                "move-accepted", "%s moves%s", guest.name(), to == null ? "" : Reason.of("move-target", " to %s", to)));
     }
 
     private static boolean wouldGoBack(GuestState guest, GuestPhase.Running running, String to) {
@@ -244,7 +268,7 @@ public final class Commands {
     /** A guest that is stopped has nothing to move but the place of its next start. */
     private static Answer goesThereWhenStarted(Turn turn, GuestState guest, String to) {
         boolean there = guest.hasNewestVolumeOn(to);
-        String refusal = there
+        Reason refusal = there
                 ? Candidates.refusalToStay(turn.state(), guest, to)
                 : guest.lastWriter() == null
                         ? Candidates.refusalOfNode(turn.state(), guest, to)
@@ -252,19 +276,29 @@ public final class Commands {
         if (refusal != null) {
             return Answer.no(refusal);
         }
-        turn.decide(Rule.OPERATOR, there
-                ? new GuestEvent.MoveEnded(guest.name(), true, "it is to start where it was")
-                : new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.SWITCHOVER, to)));
-        return Answer.yes(guest.name() + " goes to " + to + " when it is started");
+        if (there) {
+            turn.decide(
+                    Rule.OPERATOR,
+                    Reason.of("starts-in-place", "it is to start where it was"),
+                    text -> new GuestEvent.MoveEnded(guest.name(), true, text));
+        } else {
+            turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.SWITCHOVER, to)));
+        }
+        return Answer.yes(Reason.of("move-at-start", "%s goes to %s when it is started", guest.name(), to));
     }
 
-    private static String obstacleToMoving(ClusterState state, GuestState guest, GuestPhase.Running running) {
+    private static Reason obstacleToMoving(ClusterState state, GuestState guest, GuestPhase.Running running) {
         String node = running.runner().node();
         if (state.isHalted()) {
             return state.whyHalted();
         }
         return state.node(node).isLive() && guest.isWanted()
                 ? null
-                : guest.name() + " runs on " + node + ", which is " + state.node(node).liveness().word();
+                : Reason.of(
+                        "owner-not-live",
+                        "%s runs on %s, which is %s",
+                        guest.name(),
+                        node,
+                        state.node(node).liveness().word());
     }
 }

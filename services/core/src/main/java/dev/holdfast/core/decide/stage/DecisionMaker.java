@@ -29,7 +29,16 @@ public final class DecisionMaker {
      * @throws IllegalStateException if an event cannot be applied: fatal, the caller must stop
      */
     public static Outcome decide(ClusterState state, Input input) {
-        Turn turn = new Turn(state, input);
+        return decide(state, input, List.of());
+    }
+
+    /**
+     * Folds one input of a journal again. The sentences are the recorded ones wherever their codes and values are the same.
+     *
+     * @param recorded what the journal says was decided on it, in order
+     */
+    public static Outcome decide(ClusterState state, Input input, List<Decision> recorded) {
+        Turn turn = new Turn(state, input, recorded);
         STAGES.forEach(stage -> stage.run(turn));
         return new Outcome(turn.state(), turn.decisions());
     }

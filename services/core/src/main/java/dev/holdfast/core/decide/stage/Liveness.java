@@ -15,6 +15,7 @@ import dev.holdfast.core.decide.placement.Runners;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Impersonation;
@@ -37,8 +38,11 @@ public final class Liveness implements Stage {
     @Override
     public void run(Turn turn) {
         if (turn.input().body() instanceof Unreadable unreadable) {
-            turn.decide(Rule.R7_IGNORED, new ClusterEvent.RecordRefused(
-                    turn.input().at().topic(), turn.input().at().offset(), unreadable.reason()));
+            turn.decide(
+                    Rule.R7_IGNORED,
+                    Reason.of("record-unreadable", "%s", unreadable.reason()),
+                    text -> new ClusterEvent.RecordRefused(
+                            turn.input().at().topic(), turn.input().at().offset(), text));
         }
         if (turn.input().body() instanceof Impersonation impersonation) {
             turn.decide(Rule.SIGNATURE, new NodeEvent.ImpersonationRejected(
@@ -64,18 +68,25 @@ public final class Liveness implements Stage {
         long offset = turn.input().at().offset();
         if (expected >= 0 && offset != expected) {
             turn.observe(state -> Observation.logInterrupted(state, offset));
-            freeze(turn, "the heartbeat log continues at offset " + offset + " instead of " + expected);
+            freeze(
+                    turn,
+                    Reason.of("log-gap", "the heartbeat log continues at offset %s instead of %s", offset, expected));
         } else if (expected < 0 && offset > 0) {
-            freeze(turn, "the heartbeat log begins at offset " + offset + ": what came before is unknown");
+            freeze(
+                    turn,
+                    Reason.of(
+                            "log-begins-late",
+                            "the heartbeat log begins at offset %s: what came before is unknown",
+                            offset));
         }
     }
 
-    private static void freeze(Turn turn, String reason) {
-        turn.decide(Rule.R10_FREEZE, new ClusterEvent.ClusterFrozen(reason));
+    private static void freeze(Turn turn, Reason reason) {
+        turn.decide(Rule.R10_FREEZE, reason, text -> new ClusterEvent.ClusterFrozen(text));
     }
 
     /** As {@link #freeze}, for what may come with every beat: filed once, and time begins anew with each. */
-    private static void doubt(Turn turn, String reason) {
+    private static void doubt(Turn turn, Reason reason) {
         if (turn.state().frozen() == null) {
             freeze(turn, reason);
         } else {
@@ -85,13 +96,13 @@ public final class Liveness implements Stage {
 
     private static void onBeat(Turn turn, Heartbeat beat) {
         NodeState node = turn.state().node(beat.node());
-        String doubt = doubtAbout(turn, beat);
-        String refusal = doubt != null ? doubt : refusalOf(turn, node, beat);
+        Reason doubt = doubtAbout(turn, beat);
+        Reason refusal = doubt != null ? doubt : refusalOf(turn, node, beat);
         if (refusal != null) {
             refuse(turn, node, beat, refusal);
             if (doubt != null) {
                 turn.observe(state -> Observation.logInterrupted(state, turn.input().at().offset()));
-                doubt(turn, beat.node() + "/" + beat.incarnation() + ": " + doubt);
+                doubt(turn, Reason.of("heartbeat-in-doubt", "%s/%s: %s", beat.node(), beat.incarnation(), doubt));
             }
             return;
         }
@@ -124,11 +135,11 @@ public final class Liveness implements Stage {
     }
 
     /** Testimony is refused with the beat; that the incarnation beats is not: its lease may have been renewed by it. */
-    private static void refuse(Turn turn, NodeState node, Heartbeat beat, String refusal) {
+    private static void refuse(Turn turn, NodeState node, Heartbeat beat, Reason refusal) {
         long offset = turn.input().at().offset();
         if (!beat.incarnation().equals(node.refused())) {
-            turn.decide(Rule.R7_IGNORED, new NodeEvent.BeatRefused(
-                    beat.node(), beat.incarnation(), offset, refusal));
+            turn.decide(Rule.R7_IGNORED, refusal, text -> new NodeEvent.BeatRefused(
+                    beat.node(), beat.incarnation(), offset, text));
         }
         if (node.isCurrent(beat.incarnation())) {
             turn.observe(state -> Observation.signOfLife(state, beat, offset));
@@ -136,13 +147,14 @@ public final class Liveness implements Stage {
     }
 
     /** R10: why the beat puts the log itself in doubt; null if it does not. */
-    private static String doubtAbout(Turn turn, Heartbeat beat) {
+    private static Reason doubtAbout(Turn turn, Heartbeat beat) {
         if (!turn.state().isNode(beat.node())) {
             return null;
         }
         String topicId = turn.state().settings().heartbeatTopicId();
         if (!beat.topicId().equals(topicId)) {
-            return "it was written for topic " + beat.topicId() + ", the cluster's log is " + topicId;
+            return Reason.of(
+                    "other-topic", "it was written for topic %s, the cluster's log is %s", beat.topicId(), topicId);
         }
         long offset = turn.input().at().offset();
         long quoted = beat.ackedOffset();
@@ -150,66 +162,84 @@ public final class Liveness implements Stage {
             quoted = Math.max(quoted, seen.offset());
         }
         return quoted >= offset
-                ? "at offset " + offset + " it quotes offset " + quoted + ": the log was cut"
+                ? Reason.of("log-cut", "at offset %s it quotes offset %s: the log was cut", offset, quoted)
                 : missing(turn, beat);
     }
 
     /** What stood on the log before the beat was sent, and is not there; null for nothing. */
-    private static String missing(Turn turn, Heartbeat beat) {
+    private static Reason missing(Turn turn, Heartbeat beat) {
         if (turn.state().node(beat.node()).missed(beat.incarnation(), beat.ackedSeq())) {
-            return "its own beat " + beat.ackedSeq() + " was acknowledged and is not on this log";
+            return Reason.of(
+                    "own-heartbeat-missing",
+                    "its own beat %s was acknowledged and is not on this log",
+                    beat.ackedSeq());
         }
         for (Map.Entry<String, Heartbeat.Seen> seen : beat.seen().entrySet()) {
             if (turn.state().node(seen.getKey()).missed(seen.getValue().incarnation(), seen.getValue().seq())) {
-                return "it has read beat " + seen.getValue().seq() + " of " + seen.getKey()
-                        + ", which is not on this log";
+                return Reason.of(
+                        "read-heartbeat-missing",
+                        "it has read beat %s of %s, which is not on this log",
+                        seen.getValue().seq(),
+                        seen.getKey());
             }
         }
         return null;
     }
 
     /** Why the beat cannot be accepted; null if it can. */
-    private static String refusalOf(Turn turn, NodeState node, Heartbeat beat) {
+    private static Reason refusalOf(Turn turn, NodeState node, Heartbeat beat) {
         if (!turn.state().isNode(beat.node())) {
-            return "no node of that name is configured";
+            return Reason.of("unknown-node", "no node of that name is configured");
         }
         if (node.isOfMachineBefore(beat.incarnation())) {
-            return "its machine was replaced by one that begins at boot " + node.replaced().boot();
+            return Reason.of(
+                    "machine-replaced",
+                    "its machine was replaced by one that begins at boot %s",
+                    node.replaced().boot());
         }
         Incarnation current = node.incarnation();
         if (current == null || beat.incarnation().isNewerThan(current)) {
-            String refusal = current == null ? null : refusalOfSuccessor(node, beat);
+            Reason refusal = current == null ? null : refusalOfSuccessor(node, beat);
             return refusal != null ? refusal : refusalOfOldSettings(turn, beat);
         }
         if (current.isNewerThan(beat.incarnation())) {
-            return "superseded by " + current;
+            return Reason.of("incarnation-superseded", "superseded by %s", current);
         }
         if (node.liveness() == FENCED || node.liveness() == LAPSED || node.liveness() == STOPPED) {
-            return "this incarnation is " + node.liveness();
+            return Reason.of("incarnation-ended", "this incarnation is %s", node.liveness());
         }
-        return beat.bootId().equals(node.bootId()) ? null : "another boot uses this incarnation";
+        return beat.bootId().equals(node.bootId())
+                ? null
+                : Reason.of("incarnation-reused", "another boot uses this incarnation");
     }
 
     /** Counter and boot id change together or not at all: only then has the older incarnation certainly ended. */
-    private static String refusalOfSuccessor(NodeState node, Heartbeat beat) {
+    private static Reason refusalOfSuccessor(NodeState node, Heartbeat beat) {
         boolean sameCounter = node.incarnation().boot() == beat.incarnation().boot();
         boolean sameBoot = node.bootId().equals(beat.bootId());
         if (sameCounter == sameBoot) {
             return null;
         }
         return sameCounter
-                ? "boot counter " + beat.incarnation().boot() + " was used by another boot"
-                : "boot counter " + beat.incarnation().boot() + " was reached without a boot: the guests of "
-                        + node.incarnation() + " may still run";
+                ? Reason.of(
+                        "boot-counter-reused",
+                        "boot counter %s was used by another boot",
+                        beat.incarnation().boot())
+                : Reason.of(
+                        "boot-counter-skipped",
+                        "boot counter %s was reached without a boot: the guests of %s may still run",
+                        beat.incarnation().boot(),
+                        node.incarnation());
     }
 
     /** Whoever joins is one version behind at the most, so that it may have taken on no other unheard than that in force. */
-    private static String refusalOfOldSettings(Turn turn, Heartbeat beat) {
+    private static Reason refusalOfOldSettings(Turn turn, Heartbeat beat) {
         long inForce = turn.state().settings().version();
         boolean missedArming = Disarming.isEndless(beat.lease()) && turn.state().plans().disarming() == null;
         return beat.settingsVersion() >= inForce - (missedArming ? 0 : 1)
                 ? null
-                : "it runs settings v" + beat.settingsVersion() + ", and v" + inForce + " is in force";
+                : Reason.of(
+                        "old-settings", "it runs settings v%s, and v%s is in force", beat.settingsVersion(), inForce);
     }
 
     private static void accept(Turn turn, NodeState node, Heartbeat beat) {
@@ -240,8 +270,14 @@ public final class Liveness implements Stage {
             if (guest == null) {
                 onStray(turn, running.getKey(), runner);
             } else if (!guest.runners().contains(runner) && contradicts(guest, runner, beat)) {
-                freeze(turn, beat.node() + " runs " + guest.name() + " under epoch " + runner.epoch()
-                        + ", which this log does not know as running");
+                freeze(
+                        turn,
+                        Reason.of(
+                                "unknown-run",
+                                "%s runs %s under epoch %s, which this log does not know as running",
+                                beat.node(),
+                                guest.name(),
+                                runner.epoch()));
                 Runners.found(turn, guest.name(), runner);
             }
         }
@@ -249,8 +285,14 @@ public final class Liveness implements Stage {
 
     /** A guest is forgotten only after no beat names it, so this log has lost it; it is found when it is declared. */
     private static void onStray(Turn turn, String guest, Runner runner) {
-        doubt(turn, runner.node() + " runs guest " + guest + " under epoch " + runner.epoch()
-                + ", and this log knows no such guest");
+        doubt(
+                turn,
+                Reason.of(
+                        "unknown-guest-runs",
+                        "%s runs guest %s under epoch %s, and this log knows no such guest",
+                        runner.node(),
+                        guest,
+                        runner.epoch()));
         if (runner.epoch() > turn.state().epochs()) {
             turn.decide(Rule.R10_FREEZE, new GuestEvent.RunnerFound(guest, runner));
         }

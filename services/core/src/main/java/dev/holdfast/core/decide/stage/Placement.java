@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.stage;
 
+import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
@@ -19,8 +20,8 @@ import dev.holdfast.core.decide.placement.Runners;
 import dev.holdfast.core.decide.placement.TargetsRule;
 import dev.holdfast.core.decide.plan.HostReports;
 import dev.holdfast.core.decide.plan.PlanRules;
-import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
@@ -96,8 +97,8 @@ public final class Placement implements Stage {
 
     private static void refuse(Turn turn, String command, String target) {
         if (!turn.state().answered().contains(command)) {
-            turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
-                    command, target, false, "the cluster has no settings yet; ask again in a moment"));
+            Answer.no(Reason.of("no-settings", "the cluster has no settings yet; ask again in a moment"))
+                    .give(turn, command, target);
         }
     }
 
@@ -117,7 +118,7 @@ public final class Placement implements Stage {
             return;
         }
         String name = change.spec().name();
-        String refusal = refusalOf(turn, change);
+        Reason refusal = refusalOf(turn, change);
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
             BackupRules.beforeDeclaring(turn, known, change.spec());
@@ -129,9 +130,11 @@ public final class Placement implements Stage {
                 Commands.clearError(turn, known);
             }
         }
-        turn.decide(Rule.OPERATOR, new ClusterEvent.CommandAnswered(
-                change.commandId(), name, refusal == null,
-                refusal == null ? name + " is declared" + RuleCheck.remarks(turn.state(), turn.state().guests().get(name)) : refusal));
+        Answer answer = refusal == null
+                ? Answer.yes(
+                        RuleCheck.declared(turn.state(), turn.state().guests().get(name)))
+                : Answer.no(refusal);
+        answer.give(turn, change.commandId(), name);
     }
 
     /**
@@ -151,34 +154,45 @@ public final class Placement implements Stage {
         }
     }
 
-    private static String refusalOf(Turn turn, GuestSpecChange change) {
+    private static Reason refusalOf(Turn turn, GuestSpecChange change) {
         if (!change.spec().name().equals(turn.input().key())) {
-            return "the record's key is '" + turn.input().key() + "', its guest is '" + change.spec().name() + "'";
+            return Reason.of(
+                    "key-mismatch",
+                    "the record's key is '%s', its guest is '%s'",
+                    turn.input().key(),
+                    change.spec().name());
         }
         for (String node : change.spec().nodes().allowed()) {
             if (!turn.state().isNode(node)) {
-                return "nodes.allowed names '" + node + "'; the nodes are " + turn.state().settings().nodes();
+                return Reason.of(
+                        "allowed-node-unknown",
+                        "nodes.allowed names '%s'; the nodes are %s",
+                        node,
+                        turn.state().settings().nodes());
             }
         }
-        String ofTargets = TargetsRule.refusalOf(turn.state(), change);
+        Reason ofTargets = TargetsRule.refusalOf(turn.state(), change);
         if (ofTargets != null) {
             return ofTargets;
         }
-        String ofRules = new RuleCheck(turn.state(), change.spec()).refusal();
+        Reason ofRules = new RuleCheck(turn.state(), change.spec()).refusal();
         if (ofRules != null) {
             return ofRules;
         }
-        String ofStorage = StorageNames.refusalOf(turn.state(), change.spec());
+        Reason ofStorage = StorageNames.refusalOf(turn.state(), change.spec());
         if (ofStorage != null) {
             return ofStorage;
         }
-        String ofDisks = DiskSizeRule.refusalOf(turn.state().guests().get(change.spec().name()), change.spec());
+        Reason ofDisks = DiskSizeRule.refusalOf(turn.state().guests().get(change.spec().name()), change.spec());
         if (ofDisks != null) {
             return ofDisks;
         }
         if (change.earlier() != null && change.earlier().epoch() > turn.state().epochs()) {
-            return "the data it is to go on with is of epoch " + change.earlier().epoch() + "; the newest epoch is "
-                    + turn.state().epochs();
+            return Reason.of(
+                    "data-of-later-epoch",
+                    "the data it is to go on with is of epoch %s; the newest epoch is %s",
+                    change.earlier().epoch(),
+                    turn.state().epochs());
         }
         if (change.spec().address() == null) {
             return null;
@@ -187,8 +201,12 @@ public final class Placement implements Stage {
                 .filter(other -> !other.name().equals(change.spec().name()))
                 .filter(other -> sameAddress(other, change))
                 .findFirst()
-                .map(other -> "address " + change.spec().address() + ":" + change.spec().port() + " belongs to guest "
-                        + other.name())
+                .map(other -> Reason.of(
+                        "address-taken",
+                        "address %s:%s belongs to guest %s",
+                        change.spec().address(),
+                        change.spec().port(),
+                        other.name()))
                 .orElse(null);
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.backup.BackupOrders;
 import dev.holdfast.core.decide.backup.BackupRules;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.guest.GuestSpec;
@@ -26,63 +27,86 @@ public final class Renames {
     private Renames() {}
 
     public static Answer answer(Turn turn, GuestState guest, OperatorCommand.RenameGuest rename) {
-        String refusal = refusalOfName(turn.state(), guest, rename.to());
+        Reason refusal = refusalOfName(turn.state(), guest, rename.to());
         refusal = refusal == null ? refusalOfMoment(turn.state(), guest, rename.restart()) : refusal;
         if (refusal != null) {
             return Answer.no(refusal);
         }
         turn.decide(Rule.OPERATOR, new StorageEvent.GuestRenaming(guest.name(), rename.to()));
-        return Answer.yes(guest.name() + (guest.runners().isEmpty() ? " is" : " is stopped, and then") + " renamed to "
-                + rename.to());
+        return Answer.yes(
+                guest.runners().isEmpty()
+                        ? Reason.of("rename-accepted", "%s is renamed to %s", guest.name(), rename.to())
+                        : Reason.of(
+                                "rename-after-stop",
+                                "%s is stopped, and then renamed to %s",
+                                guest.name(),
+                                rename.to()));
     }
 
-    private static String refusalOfName(ClusterState state, GuestState guest, String to) {
+    private static Reason refusalOfName(ClusterState state, GuestState guest, String to) {
         try {
             guest.spec().toBuilder()
                     .set(GuestSpec::name, to)
                     .set(GuestSpec::storedAs, null)
                     .build();
         } catch (InvalidGuestSpec invalid) {
-            return "the new name '" + to
-                    + "' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'";
+            return Reason.of(
+                    "invalid-new-name",
+                    "the new name '%s' must be 1 to 40 characters a-z, 0-9 or '-', not beginning or ending with '-'",
+                    to);
         }
         if (state.guests().containsKey(to)) {
-            return "guest " + to + " already exists";
+            return Reason.of("guest-exists", "guest %s already exists", to);
         }
         if (!state.guestsNaming(to).isEmpty()) {
             return namedBy(state, to);
         }
         Map<String, String> renames = state.storage().renames();
         return renames.containsValue(to) && !to.equals(renames.get(guest.name()))
-                ? "another guest is being renamed to " + to
+                ? Reason.of("rename-target-taken", "another guest is being renamed to %s", to)
                 : null;
     }
 
-    private static String namedBy(ClusterState state, String name) {
-        return "the order or the rules of " + String.join(", ", state.guestsNaming(name)) + " name " + name
-                + "; remove it there first";
+    private static Reason namedBy(ClusterState state, String name) {
+        return Reason.of(
+                "named-by-rules",
+                "the order or the rules of %s name %s; remove it there first",
+                String.join(", ", state.guestsNaming(name)),
+                name);
     }
 
-    private static String refusalOfMoment(ClusterState state, GuestState guest, boolean restart) {
+    private static Reason refusalOfMoment(ClusterState state, GuestState guest, boolean restart) {
         if (guest.removing()) {
-            return guest.name() + " is being removed";
+            return Reason.of("being-removed", "%s is being removed", guest.name());
         }
         if (!state.guestsNaming(guest.name()).isEmpty()) {
             return namedBy(state, guest.name());
         }
         if (guest.destination() != null) {
-            return guest.name() + " is on its way to " + guest.destination() + "; ask again when it runs there";
+            return Reason.of(
+                    "on-its-way",
+                    "%s is on its way to %s; ask again when it runs there",
+                    guest.name(),
+                    guest.destination());
         }
         if (state.isHalted()) {
-            return "no guest can start at present; see 'status'";
+            return Reason.of("cluster-halted", "no guest can start at present; see 'status'");
         }
         if (guest.runners().isEmpty()) {
             return null;
         }
         if (guest.requested() == RequestedState.IGNORED || guest.phase() instanceof GuestPhase.Errored) {
-            return guest.name() + " may run, and is ignored or in error; stop it first with 'guest disable'";
+            return Reason.of(
+                    "disable-first",
+                    "%s may run, and is ignored or in error; stop it first with 'guest disable'",
+                    guest.name());
         }
-        return restart ? null : guest.name() + " runs, and has to restart for its new name; stop it, or add --yes";
+        return restart
+                ? null
+                : Reason.of(
+                        "rename-needs-restart",
+                        "%s runs, and has to restart for its new name; stop it, or add --yes",
+                        guest.name());
     }
 
     /** The next step of each rename. {@link NextStep} starts none of these guests meanwhile. */
@@ -98,7 +122,7 @@ public final class Renames {
             } else if (guest.runners().isEmpty() && !state.isNamedAsRunning(name) && !state.isNamedAsRunning(to)) {
                 // Not earlier: a heartbeat that names an unknown guest puts the log in doubt (rule R10).
                 if (BackupRules.isBackedUp(guest)) {
-                    BackupOrders.cancel(turn, name, "the guest is renamed");
+                    BackupOrders.cancel(turn, name, Reason.of("guest-renamed", "the guest is renamed"));
                 }
                 turn.decide(
                         Rule.OPERATOR,
@@ -110,7 +134,10 @@ public final class Renames {
     private static void stop(Turn turn, GuestState guest, Runner runner) {
         if (guest.requested() != RequestedState.IGNORED
                 && turn.state().node(runner.node()).isLive()) {
-            turn.decide(Rule.OPERATOR, GuestEvent.StopGuest.of(guest.name(), runner, false, "it is being renamed"));
+            turn.decide(
+                    Rule.OPERATOR,
+                    Reason.of("being-renamed", "it is being renamed"),
+                    text -> GuestEvent.StopGuest.of(guest.name(), runner, false, text));
         }
     }
 }

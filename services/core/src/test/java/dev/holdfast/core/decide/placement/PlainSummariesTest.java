@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Summaries are plain, and the sentences that replay compares stay as they were released. */
+/** Summaries are plain, and the sentences of older rules stay as they were released. */
 class PlainSummariesTest {
 
     @Test
@@ -33,17 +33,23 @@ class PlainSummariesTest {
     }
 
     @Test
-    void reportsThatBecomeAProofKeepTheirReleasedWords() {
+    void aReportThatBecomesAProofKeepsItsReleasedWords() {
         Incarnation first = new Incarnation(1, 1);
 
-        assertThat(new GuestReport.StartFailed("db", 2, "a", first, Duration.ZERO, false, false, "why").summary())
-                .isEqualTo("db did not start on a under epoch 2: why");
-        assertThat(stopped(true).summary()).isEqualTo("db stopped on a under epoch 2: why");
-        assertThat(stopped(false).summary()).isEqualTo("db ended by itself on a under epoch 2: why");
+        assertThat(proofOf(new GuestReport.StartFailed("db", 1, "a", first, Duration.ZERO, false, false, "why")))
+                .isEqualTo("db did not start on a under epoch 1: why");
+        assertThat(proofOf(stopped(true))).isEqualTo("db stopped on a under epoch 1: why");
+        assertThat(proofOf(stopped(false))).isEqualTo("db ended by itself on a under epoch 1: why");
+    }
+
+    private static String proofOf(GuestReport report) {
+        Cluster cluster = Cluster.withDbOnA();
+        cluster.report(report);
+        return cluster.last(GuestEvent.RunnerDischarged.class).proof();
     }
 
     private static GuestReport stopped(boolean asked) {
-        return new GuestReport.GuestStopped("db", 2, "a", new Incarnation(1, 1), Duration.ZERO, asked, "why", null);
+        return new GuestReport.GuestStopped("db", 1, "a", new Incarnation(1, 1), Duration.ZERO, asked, "why", null);
     }
 
     @ParameterizedTest

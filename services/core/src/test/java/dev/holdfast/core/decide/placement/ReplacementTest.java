@@ -136,7 +136,7 @@ class ReplacementTest {
         replace(cluster, "b");
         begin(cluster, "b");
         cluster.beatsFor(Duration.ofSeconds(1));
-        assertThat(Candidates.refusalOf(cluster.state(), cluster.db(), "b")).isEqualTo("b holds no replica");
+        assertThat(Candidates.refusalOf(cluster.state(), cluster.db(), "b").text()).isEqualTo("b holds no replica");
 
         cluster.replicated("db", "b");
 
@@ -199,7 +199,7 @@ class ReplacementTest {
         assertThat(cluster.last(NodeEvent.BeatRefused.class).reason()).contains("its machine was replaced");
         begin(cluster, "d");
         assertThat(cluster.state().settings().voters()).containsExactly("a", "b", "c");
-        assertThat(Candidates.refusalOf(cluster.state(), cluster.db(), "d")).isEqualTo("d holds no replica");
+        assertThat(Candidates.refusalOf(cluster.state(), cluster.db(), "d").text()).isEqualTo("d holds no replica");
         cluster.replicated("db", "d");
         cluster.ask(new Switchover("db", "d"));
         cluster.orders.carryOutAll();

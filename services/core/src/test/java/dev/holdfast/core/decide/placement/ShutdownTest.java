@@ -36,7 +36,8 @@ class ShutdownTest {
         cluster.ask(new ShutdownNode("a", asked, reboot));
 
         assertThat(cluster.last(NodeEvent.NodeShuttingDown.class).policy()).isEqualTo(decided);
-        assertThat(Candidates.refusalOfNode(cluster.state(), cluster.db(), "a")).isEqualTo("a is being shut down");
+        assertThat(Candidates.refusalOfNode(cluster.state(), cluster.db(), "a").text())
+                .isEqualTo("a is being shut down");
     }
 
     @ParameterizedTest
