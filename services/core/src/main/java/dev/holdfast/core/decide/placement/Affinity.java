@@ -2,11 +2,13 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -136,18 +138,28 @@ public final class Affinity {
     }
 
     /** A guest that is about to start again where its volume is keeps that node from newcomers. */
-    private static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
+    static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
         for (GuestState other : partners(state, guest, NodeRules::apart)) {
             boolean isExpected = other.isWanted()
                     && !guest.hasNewestVolumeOn(node)
                     && (other.move() == null
                             ? place(other) == null && other.hasNewestVolumeOn(node)
                             : node.equals(other.move().to()));
-            if (isExpected || Candidates.takesRoomOn(other, node)) {
+            if (other.mayRunOn(node) || (isExpected || node.equals(other.destination())) && !isOverdue(state, other)) {
                 return beside(node, other);
             }
         }
         return null;
+    }
+
+    /** It has waited for a required guest beyond its afterLimit, so it keeps no node: that guest may need the node itself. */
+    private static boolean isOverdue(ClusterState state, GuestState guest) {
+        Duration since = guest.plan().waitsSince();
+        return state.hasRules(RulesVersion.V4)
+                && since != null
+                && guest.waiting() != null
+                && !guest.spec().requires().isEmpty()
+                && state.clock().now().minus(since).compareTo(guest.spec().afterLimit()) > 0;
     }
 
     /** Why the node does not take all of its group that are wanted; null if it does. */
@@ -247,11 +259,12 @@ public final class Affinity {
                 .filter(leader -> !place(leader).equals(node)
                         && (placedAt(leader) > placedAt(guest) || refusalOfGroup(state, guest, node) != null))
                 .findFirst()
-                .map(leader -> Reason.of(
-                        "partner-elsewhere",
-                        "it must run together with %s, which is on %s",
-                        leader.name(),
-                        place(leader)))
+                .map(Affinity::partnerElsewhere)
                 .orElse(null);
+    }
+
+    static Reason partnerElsewhere(GuestState partner) {
+        return Reason.of(
+                "partner-elsewhere", "it must run together with %s, which is on %s", partner.name(), place(partner));
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Moves running guests that break a strict rule, or whose drained node takes guests again. */
@@ -47,7 +49,34 @@ public final class Corrections {
                 || !state.guestsNaming(guest.name()).isEmpty();
         return hasRule
                 && guest.phase() instanceof GuestPhase.Running running
-                && Affinity.broken(state, guest, running.runner().node()) != null;
+                && broken(state, guest, running.runner().node()) != null;
+    }
+
+    /** The strict rule for which it has to leave the node; null for none. */
+    private static Reason broken(ClusterState state, GuestState guest, String node) {
+        Reason broken = Affinity.broken(state, guest, node);
+        return broken != null
+                ? broken
+                : leftBehind(state, guest, node).map(Affinity::partnerElsewhere).orElse(null);
+    }
+
+    /** A partner that runs elsewhere and will not follow to the node, because its replication is paused. */
+    private static Optional<GuestState> leftBehind(ClusterState state, GuestState guest, String node) {
+        if (!state.hasRules(RulesVersion.V4)) {
+            return Optional.empty();
+        }
+        return Affinity.group(state, guest).stream()
+                .skip(1)
+                .filter(other -> other.isWanted() && other.replication().isPaused())
+                .filter(other -> other.phase() instanceof GuestPhase.Running running
+                        && state.node(running.runner().node()).isLive())
+                .filter(other -> !node.equals(Affinity.place(other)) && !hasFreshReplica(other, node))
+                .findFirst();
+    }
+
+    private static boolean hasFreshReplica(GuestState guest, String node) {
+        return guest.replicas().containsKey(node)
+                && guest.replicas().get(node).epoch() == guest.lastWriter().epoch();
     }
 
     /** Whether it is well, nobody works on it, and no guest that it shares a strict rule with is under way. */
@@ -74,10 +103,11 @@ public final class Corrections {
                         || !(guest.phase() instanceof GuestPhase.Running));
     }
 
-    /** Whether the node takes it, and little is left to send there. */
+    /** Whether the node takes it, little is left to send there, and its partners can follow. */
     static boolean isReadyFor(ClusterState state, GuestState guest, String node) {
         return Candidates.refusalOf(state, guest, node) == null
-                && guest.replicas().get(node).epoch() == guest.lastWriter().epoch();
+                && hasFreshReplica(guest, node)
+                && leftBehind(state, guest, node).isEmpty();
     }
 
     /** Whether nothing keeps it from going back to the node that it left for a drain. */
@@ -89,7 +119,7 @@ public final class Corrections {
     private static void correct(Turn turn, GuestState guest) {
         ClusterState state = turn.state();
         String node = Affinity.place(guest);
-        Reason broken = Affinity.broken(state, guest, node);
+        Reason broken = broken(state, guest, node);
         Candidates.of(state, guest, node).ranked().stream()
                 .filter(other -> broken != null || other.equals(guest.plan().home()))
                 .filter(other ->

@@ -5,6 +5,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -165,10 +166,11 @@ public final class NextStep {
         return true;
     }
 
-    /** While a promoted guest waited for others, its node was closed, or the one with its newest data came back. */
+    /** While a promoted guest waited for others, its node was closed or taken, or the one with its newest data came back. */
     private static boolean isOutdated(ClusterState state, GuestState guest, NodeState node) {
         String writer = guest.lastWriter().node();
         return node.closed() != null
+                || state.hasRules(RulesVersion.V4) && Affinity.refusalByApart(state, guest, node.name()) != null
                 || guest.move() == null && !writer.equals(node.name()) && guest.hasNewestVolumeOn(writer) && state.node(writer).isLive()
                         && !guest.asideAsked().containsKey(writer);
     }
