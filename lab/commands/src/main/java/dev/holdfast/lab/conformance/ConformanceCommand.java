@@ -6,6 +6,7 @@ import dev.holdfast.simulator.conformance.Conformance;
 import dev.holdfast.simulator.conformance.Conformance.Outcome;
 import dev.holdfast.simulator.conformance.Scenario;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run another HA manager's scenarios on the simulator and check the results.",
             "It checks where each guest runs, its requested state, and which nodes were fenced. A scenario that needs "
-                    + "a feature Holdfast lacks is reported as notSupported. The exit code is 1 if a scenario fails, and 0 if "
-                    + "none fails or the folder has no scenarios.",
+                    + "a feature Holdfast lacks is reported as notSupported. The exit code is 1 if a scenario fails, 2 if "
+                    + "the folder has no scenarios, and otherwise 0.",
         },
         footer = {
             "  ./holdfast conformance ../scenarios -o json",
@@ -37,12 +38,8 @@ public final class ConformanceCommand extends Verb implements TopCommand {
 
     @Override
     public Integer call() {
-        if (!Files.isRegularFile(folder.resolve(INDEX))) {
-            screen().progress("no scenarios: there is no " + folder.resolve(INDEX));
-            return ExitCode.OK;
-        }
         Map<String, Map<Outcome, Integer>> totals = new TreeMap<>();
-        for (Document entry : Document.read(folder.resolve(INDEX)).list("scenarios")) {
+        for (Document entry : entries()) {
             Scenario scenario = new ScenarioFile(Document.read(folder.resolve(entry.text("file")))).scenario();
             Conformance.Verdict verdict = Conformance.judge(scenario);
             tell(scenario, verdict);
@@ -52,6 +49,26 @@ public final class ConformanceCommand extends Verb implements TopCommand {
         totals.forEach(this::tellTotals);
         boolean failed = totals.values().stream().anyMatch(group -> group.containsKey(Outcome.FAILED));
         return failed ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** A run without scenarios checks nothing, so it must not pass. */
+    private List<Document> entries() {
+        if (!Files.isDirectory(folder)) {
+            throw noScenarios("there is no such folder");
+        }
+        if (!Files.isRegularFile(folder.resolve(INDEX))) {
+            throw noScenarios("it has no " + INDEX);
+        }
+        List<Document> entries = Document.read(folder.resolve(INDEX)).list("scenarios");
+        if (entries.isEmpty()) {
+            throw noScenarios("its " + INDEX + " lists none");
+        }
+        return entries;
+    }
+
+    private Failure noScenarios(String why) {
+        return Failure.badInput("no scenarios in " + folder + ": " + why + ". They do not come with Holdfast. "
+                + "Give a folder with the scenario files and an " + INDEX + " that lists them.");
     }
 
     private void tell(Scenario scenario, Conformance.Verdict verdict) {

@@ -34,11 +34,26 @@ class ConformanceCommandTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void withoutScenariosItSaysSoAndThatIsNoFailure() {
-        assertThat(run(folder.resolve("nowhere"))).isEqualTo(ExitCode.OK);
+    void aFolderThatDoesNotExistIsAFailure() {
+        failsWithoutScenarios(folder.resolve("nowhere"), "there is no such folder");
+    }
 
-        assertThat(err.toString()).contains("no scenarios").contains("nowhere");
-        assertThat(out.toString()).isEmpty();
+    @Test
+    void anEmptyFolderIsAFailure() {
+        failsWithoutScenarios(folder, "it has no index.json");
+    }
+
+    @Test
+    void anIndexThatListsNothingIsAFailure() throws IOException {
+        Files.writeString(folder.resolve("index.json"), "{\"scenarios\": []}");
+
+        failsWithoutScenarios(folder, "its index.json lists none");
+    }
+
+    private void failsWithoutScenarios(Path from, String why) {
+        assertThat(run(from)).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("no scenarios in " + from + ": " + why, "Give a folder with the scenario files");
+        assertThat(out.toString()).doesNotContain("passed");
     }
 
     @Test
