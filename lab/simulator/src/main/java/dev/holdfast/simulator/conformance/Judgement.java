@@ -6,6 +6,7 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.scenario.Happening;
 import dev.holdfast.simulator.scenario.ScriptedRun;
@@ -141,10 +142,15 @@ final class Judgement {
         Map<String, Double> loads = new HashMap<>();
         for (String id : scenario.expected().placement().keySet()) {
             if (placement.apply(id) instanceof String node && run.state().guests().get(Translation.guest(id)) instanceof GuestState guest) {
-                loads.merge(node, guest.demand().shareOf(scenario.scheduler().nodes().get(node)), Double::sum);
+                loads.merge(node, load(guest.demand(), scenario.scheduler().nodes().get(node)), Double::sum);
             }
         }
         return loads.values().stream().reduce(0.0, Math::max);
+    }
+
+    /** The mean of the shares of processor and memory. It is computed here, so that a mistake in the product's does not cancel out. */
+    private static double load(Usage guest, Usage node) {
+        return 0.5 * guest.milliCpus() / node.milliCpus() + 0.5 * guest.memoryBytes() / node.memoryBytes();
     }
 
     private void inState(String id, String expected) {

@@ -8,6 +8,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Something that must hold after every event. It hears what physically happens and what is committed to the log, keeps
@@ -56,7 +57,14 @@ public abstract class Invariant {
     public void volume(VolumeChange change) {}
 
     /** The world was left in peace, with a majority at work, for as long as any recovery may take. */
-    public void settled(ClusterState state, Collection<Run> running) {}
+    public void settled(ClusterState state, Collection<Run> running) {
+        pending(state).ifPresent(this::fail);
+    }
+
+    /** What the repaired cluster has yet to do. The run goes on for that, until the world counts as settled. */
+    public Optional<String> pending(ClusterState state) {
+        return Optional.empty();
+    }
 
     /** The run is over. */
     public void over(ClusterState state) {}

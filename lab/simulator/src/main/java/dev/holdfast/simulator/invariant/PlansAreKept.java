@@ -3,10 +3,10 @@ package dev.holdfast.simulator.invariant;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.health.GuestFindings;
-import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.plan.Balancing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -14,10 +14,8 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Order, strict rules, holds and the limits of balancing, judged from the specifications without the code that places guests. */
@@ -41,6 +39,17 @@ public final class PlansAreKept extends Invariant {
             when before.guests().get(promote.guest()).phase() instanceof GuestPhase.Handing -> {}
             case GuestEvent.PromoteReplica promote ->
                 placed(after.guests().get(promote.guest()), promote.node(), before, after);
+            case GuestEvent.ReplicateFinal move
+            when after.guests().get(move.guest()) instanceof GuestState guest
+                    && guest.phase() instanceof GuestPhase.Handing -> placed(guest, move.target(), before, after);
+            case MirrorEvent.MigrationChanged move
+            when move.migration().stage() == Migration.Stage.PREPARING
+                    && before.guests().get(move.guest()).openMigration().isEmpty() ->
+                placed(
+                        after.guests().get(move.guest()),
+                        move.migration().target().node(),
+                        before,
+                        after);
             case GuestEvent.StopGuest stop ->
                 require(
                         !stop.failing()
@@ -92,32 +101,32 @@ public final class PlansAreKept extends Invariant {
         }
     }
 
-    /** A move, or a guest that failed beside its partners, may lead a group away, and a group may be split already. */
+    /** The states are those around a whole input, in which other guests may have moved too. One of them must allow the place. */
     private void placed(GuestState guest, String node, ClusterState before, ClusterState after) {
-        Set<String> partners = new HashSet<>();
-        for (GuestState other : after.guests().values()) {
-            require(
-                    !shares(guest, other, NodeRules::apart) || !other.mayRunOn(node),
-                    guest.name() + " comes to " + other.name() + " on " + node);
-            if (shares(guest, other, NodeRules::together) && other.destination() == null && other.move() == null) {
-                other.runners().stream()
-                        .map(Runner::node)
-                        .filter(there -> after.node(there).isLive())
-                        .forEach(partners::add);
-            }
-        }
-        boolean hasCompany = Stream.of(before, after)
-                .flatMap(state -> state.guests().values().stream())
-                .anyMatch(other -> !other.name().equals(guest.name())
-                        && (other.mayRunOn(node) || node.equals(other.destination())));
+        PlacementModel model = new PlacementModel(after);
+        model.rivals(guest)
+                .filter(rival -> rival.mayRunOn(node))
+                .forEach(rival -> fail(guest.name() + " comes to " + rival.name() + " on " + node));
         require(
-                guest.move() != null || guest.attempts().tried().containsAll(partners) || hasCompany,
-                guest.name() + " comes to " + node + ", and its partners run on " + partners);
+                keepsGroup(model, guest, node) || keepsGroup(new PlacementModel(before), guest, node),
+                guest.name() + " comes to " + node + ", and its partners are on " + model.partnerNodes(guest));
     }
 
-    private static boolean shares(GuestState one, GuestState other, Function<NodeRules, List<String>> rule) {
-        return rule.apply(one.spec().nodes()).contains(other.name())
-                || rule.apply(other.spec().nodes()).contains(one.name());
+    /** It joins a member of its group, or it leads the group to a node that takes all of it. */
+    private static boolean keepsGroup(PlacementModel model, GuestState guest, String node) {
+        Set<String> partners = model.partnerNodes(guest);
+        return partners.isEmpty()
+                || partners.contains(node)
+                || model.takesGroup(guest, node) && partners.stream().anyMatch(there -> mayLead(model, guest, there));
+    }
+
+    /** It failed on its partners' node, or it moves: away from that node, or while that node does not take the group. */
+    private static boolean mayLead(PlacementModel model, GuestState guest, String from) {
+        return guest.attempts().tried().contains(from)
+                || model.hasLiveVolume(guest)
+                        && (guest.hasNewestVolumeOn(from)
+                                || !model.takesGroup(guest, from)
+                                || model.isReserved(guest, from));
     }
 
     private void balanced(Balancing now, Balancing before) {

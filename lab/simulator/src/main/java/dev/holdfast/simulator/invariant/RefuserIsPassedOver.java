@@ -37,12 +37,12 @@ public final class RefuserIsPassedOver extends Invariant {
                     SupervisionEvent.RestartsForgotten _ ->
                 refusers.remove(decision.event().entity());
             case NodeEvent.NodeReplaced _, ClusterEvent.SettingsApplied _ -> refusers.clear();
-            case GuestEvent.PromoteReplica promote -> judge(promote, after);
+            case GuestEvent.PromoteReplica promote -> judge(promote, before, after);
             default -> {}
         }
     }
 
-    private void judge(GuestEvent.PromoteReplica promote, ClusterState state) {
+    private void judge(GuestEvent.PromoteReplica promote, ClusterState before, ClusterState state) {
         Set<String> refused = refusers.getOrDefault(promote.guest(), Set.of());
         GuestState guest = state.guests().get(promote.guest());
         if (!refused.contains(promote.node()) || guest == null || guest.move() != null || promote.mirror() != null) {
@@ -51,11 +51,20 @@ public final class RefuserIsPassedOver extends Invariant {
         guest.replicas().forEach((node, replica) -> {
             boolean couldStart = state.isNode(node)
                     && state.node(node).takesGuests()
-                    && guest.spec().namedGuests().isEmpty()
-                    && state.guestsNaming(guest.name()).isEmpty()
+                    && rulesAllow(new PlacementModel(before), guest, node)
+                    && rulesAllow(new PlacementModel(state), guest, node)
+                    && !refused.contains(node)
                     && !guest.supervised().passedOver().contains(node)
                     && replica.isAtLeast(promote.minimum());
             require(!couldStart, promote.summary() + ", although it refused and " + node + " holds " + replica);
         });
+    }
+
+    private static boolean rulesAllow(PlacementModel model, GuestState guest, String node) {
+        return !model.hasStrictRule(guest)
+                || model.takes(guest, node)
+                        && !model.isReserved(guest, node)
+                        && Set.of(node).containsAll(model.partnerNodes(guest))
+                        && (!model.hasLiveVolume(guest) || model.takesGroup(guest, node));
     }
 }

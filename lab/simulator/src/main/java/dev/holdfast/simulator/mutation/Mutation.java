@@ -20,6 +20,7 @@ import static dev.holdfast.simulator.fault.Fault.SLOW_LOG;
 import static dev.holdfast.simulator.fault.Fault.STALL;
 import static dev.holdfast.simulator.fault.Fault.UNASKED_REPORT;
 
+import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.simulator.fault.Fault;
 import java.util.Arrays;
 import java.util.List;
@@ -152,6 +153,24 @@ public enum Mutation {
             PlanMutations::apartIgnored, PLANNED_WORK, POWER_LOSS),
     TOGETHER_IGNORED("together-ignored", "a guest starts away from its partner",
             PlanMutations::togetherIgnored, PLANNED_WORK, POWER_LOSS),
+    STRANGER_FOR_PARTNER("stranger-for-partner", "where every node runs a guest, any of them counts as a partner",
+            RuleMutations::strangerForPartner, PLANNED_WORK, POWER_LOSS, GUEST_CRASH),
+    MOVE_LEAVES_GROUP("move-leaves-group", "a guest that moves forgets its partners",
+            RuleMutations::moveLeavesGroup, PLANNED_WORK, COMMAND),
+    GROUP_STAYS_SPLIT("group-stays-split", "running guests are not moved to their partners",
+            () -> RuleMutations.neverCorrected(NodeRules::together), DISARM, COMMAND),
+    RIVALS_STAY("rivals-stay", "running guests are not moved away from those that they must avoid",
+            () -> RuleMutations.neverCorrected(NodeRules::apart), PLANNED_WORK),
+    AFTER_LIMIT_IGNORED("after-limit-ignored", "a guest waits for those that it starts after without a limit",
+            RuleMutations::afterLimitIgnored, PLANNED_WORK),
+    APART_PINS("apart-pins", "a guest that must avoid another waits for the node that it ran on",
+            RuleMutations::apartPins, PLANNED_WORK, POWER_LOSS),
+    FAILED_PROMOTION_FORGOTTEN("failed-promotion-forgotten", "a guest with rules moves under an epoch that its only node refuses",
+            RuleMutations::failedPromotionForgotten, PLANNED_WORK, COMMAND, PROMOTION_CUT, POWER_LOSS),
+    RULES_SKIP_COLD_START("rules-skip-cold-start", "guests with an order or rules are promoted before coldStartWait is over",
+            RuleMutations::coldStartSkipped, PLANNED_WORK, COLD_START),
+    RULES_FORGET_REFUSER("rules-forget-refuser", "a guest with an order or rules forgets which nodes could not start it",
+            RuleMutations::refuserForgotten, PLANNED_WORK, NODE_REFUSES, POWER_LOSS),
     STOP_IGNORED("stop-ignored", "a guest starts while the whole cluster is stopped",
             PlanMutations::stopIgnored, PLANNED_WORK, GUEST_CRASH),
     BALANCING_RESTLESS("balancing-restless", "balancing forgets its last moves",

@@ -13,6 +13,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
@@ -22,7 +23,7 @@ final class PlanMutations {
     private PlanMutations() {}
 
     /** It decides by the state as {@code blind} makes it. {@code restore} gets the states before and after, and puts that part back. */
-    private static Parts overlooking(UnaryOperator<ClusterState> blind, BinaryOperator<ClusterState> restore) {
+    static Parts overlooking(UnaryOperator<ClusterState> blind, BinaryOperator<ClusterState> restore) {
         return new Parts() {
             @Override
             public DecisionMaker.Outcome decide(ClusterState state, Input input) {
@@ -37,9 +38,9 @@ final class PlanMutations {
         };
     }
 
-    private static Parts withSpecs(UnaryOperator<GuestSpec> blind) {
+    static Parts withSpecs(BiFunction<ClusterState, GuestSpec, GuestSpec> blind) {
         return overlooking(
-                state -> respecified(state, blind),
+                state -> respecified(state, spec -> blind.apply(state, spec)),
                 (before, after) -> respecified(
                         after, spec -> before.guests().get(spec.name()).spec()));
     }
@@ -55,15 +56,15 @@ final class PlanMutations {
     }
 
     static Parts orderIgnored() {
-        return withSpecs(spec -> spec.with(GuestSpec::after, List.of()));
+        return withSpecs((_, spec) -> spec.with(GuestSpec::after, List.of()));
     }
 
     static Parts apartIgnored() {
-        return withSpecs(spec -> spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::apart, List.of())));
+        return withSpecs((_, spec) -> spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::apart, List.of())));
     }
 
     static Parts togetherIgnored() {
-        return withSpecs(spec -> spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::together, List.of())));
+        return withSpecs((_, spec) -> spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::together, List.of())));
     }
 
     static Parts stopIgnored() {

@@ -7,6 +7,8 @@ import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.world.log.Logged;
@@ -228,13 +230,23 @@ public final class Decider {
         return -1;
     }
 
+    /** The rules are read with the first settings and draw no chance, so a seed has the same faults under any rules. */
     private void take(Logged record) {
+        boolean isNew = state.settings() == null;
+        take(record.input(), record.appendedAt());
+        if (isNew && state.settings() != null && world.hasNewestRules) {
+            RaiseRules raise = new RaiseRules(RulesVersion.NEWEST, "simulator");
+            take(new Input(record.input().at(), false, RaiseRules.KEY, raise), record.appendedAt());
+        }
+    }
+
+    private void take(Input input, long appendedAt) {
         ClusterState before = state;
-        DecisionMaker.Outcome outcome = world.parts.decide(state, record.input());
+        DecisionMaker.Outcome outcome = world.parts.decide(state, input);
         state = outcome.state();
-        inputs.add(record.input());
+        inputs.add(input);
         for (Decision decision : outcome.decisions()) {
-            taken.add(new Taken(decision, before, state, record.appendedAt()));
+            taken.add(new Taken(decision, before, state, appendedAt));
         }
     }
 

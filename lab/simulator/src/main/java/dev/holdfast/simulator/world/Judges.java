@@ -26,12 +26,14 @@ import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
 import dev.holdfast.simulator.invariant.PlansAreKept;
 import dev.holdfast.simulator.invariant.PowerStep;
 import dev.holdfast.simulator.invariant.RefuserIsPassedOver;
+import dev.holdfast.simulator.invariant.RulesAreRestored;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
 import dev.holdfast.simulator.invariant.StateIsItsFold;
 import dev.holdfast.simulator.invariant.StoppedStaysStopped;
 import dev.holdfast.simulator.invariant.UnfitPoolIsNoTarget;
 import dev.holdfast.simulator.invariant.VolumeChange;
+import dev.holdfast.simulator.invariant.WaitsAreJustified;
 import dev.holdfast.simulator.mutation.Parts;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +55,8 @@ public final class Judges {
                 new NoDoubleRun(), new LeaseIsUnbroken(), new RunningIsPossible(), new FencedNeverActs(),
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
-                new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept()));
+                new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept(),
+                new WaitsAreJustified(), new RulesAreRestored()));
     }
 
     /** These, and those of power fencing. */
@@ -136,6 +139,10 @@ public final class Judges {
         for (Invariant each : all) {
             each.volume(change);
         }
+    }
+
+    boolean hasPending(ClusterState state) {
+        return all.stream().anyMatch(each -> each.pending(state).isPresent());
     }
 
     void settled(ClusterState state, Collection<Run> running) {

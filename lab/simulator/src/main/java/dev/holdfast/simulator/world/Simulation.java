@@ -109,6 +109,7 @@ public final class Simulation {
             world.machines.add(new Machine(world, name, bare));
         }
         world.reportsReadiness = order.seed() % 8 != 0;
+        world.hasNewestRules = order.seed() % 8 >= 2;
         world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
         world.hasPlans = (order.faults().contains(Fault.PLANNED_WORK) || order.faults().contains(Fault.DISARM)) && order.seed() % 4 >= 2;
         world.machines.forEach(machine -> machine.host.capacity = world.hasPlans ? new Usage(8000, 64L << 30) : null);
@@ -271,7 +272,14 @@ public final class Simulation {
 
     private boolean allWell() {
         ClusterState state = world.committed();
-        return state.guests().values().stream().allMatch(guest -> AnswersInTime.isWell(state, guest));
+        return state.guests().values().stream().allMatch(guest -> AnswersInTime.isWell(state, guest))
+                && world.machines.stream().allMatch(machine -> isKnown(state, machine)) && !world.invariants.hasPending(state);
+    }
+
+    /** Whether the log knows that it is back, or gone. Until then a guest may wait for a reason that does not last. */
+    private static boolean isKnown(ClusterState state, Machine machine) {
+        boolean isUp = machine.powered && !machine.refused && machine.diskHangs() <= 0;
+        return !state.isNode(machine.name) || state.node(machine.name).isLive() == isUp;
     }
 
     private void repair(Machine machine, boolean on) {

@@ -54,6 +54,8 @@ public final class World {
     final Map<String, Usage> usage = new HashMap<>();
     /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
     boolean reportsReadiness = true;
+    /** Whether the log states the newest rules from its first settings on. */
+    boolean hasNewestRules;
     /** Guests that fail on every node, until then. */
     final Map<String, Long> brokenUntil = new HashMap<>();
 

@@ -29,16 +29,23 @@ class CampaignTest {
         assertThat(told.violations).isEmpty();
     }
 
+    /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
     @ParameterizedTest
-    @CsvSource({"3, 120, 20000", "4, 40, 5000", "5, 40, 5000"})
-    void whatIsToleratedNeverEndsInAViolation(int nodes, long inEveryBuild, long inALongOne) {
-        Campaign.Plan plan = new Campaign.Plan(1, Budget.seeds(inEveryBuild, inALongOne), nodes, Fault.assumed());
+    @CsvSource({"119, 'planned-work,command'", "771, 'planned-work,command,power-loss,cold-start'"})
+    void strictRulesNeitherDeadlockNorStayBroken(long seed, String faults) {
+        assertThat(run(seed, Fault.named(faults)).violation()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 120", "4, 40", "5, 40"})
+    void whatIsToleratedNeverEndsInAViolation(int nodes, long seeds) {
+        Campaign.Plan plan = new Campaign.Plan(1, seeds, nodes, Fault.assumed());
         Told told = new Told();
 
         Campaign.Outcome outcome = Campaign.run(plan, told);
 
         assertThat(told.violations).isEmpty();
-        assertThat(outcome.events()).isGreaterThan(1_000 * inEveryBuild);
+        assertThat(outcome.events()).isGreaterThan(1_000 * seeds);
         assertThat(outcome.coverage().rules()).containsKeys(
                 "R1_INCARNATION", "R6_SILENCE", "R7_IGNORED", "R8_POSSIBLE_RUNNERS", "R10_FREEZE", "R11_PROMOTION",
                 "COLD_START_TIMED", "OWN_FENCE", "POWER_FENCING", "POWER_OFF");

@@ -8,6 +8,7 @@ import dev.holdfast.simulator.mutation.Mutation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the simulator does not see when it is there, it would not see in the product either. */
@@ -22,6 +23,17 @@ class MutationSearchTest {
 
         assertThat(outcome.caught()).as(mutation.id() + ": " + mutation.sentence()).isTrue();
         assertThat(outcome.invariant()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STRANGER_FOR_PARTNER, PlansAreKept", "MOVE_LEAVES_GROUP, PlansAreKept",
+        "GROUP_STAYS_SPLIT, RulesAreRestored", "RIVALS_STAY, RulesAreRestored",
+        "AFTER_LIMIT_IGNORED, WaitsAreJustified", "APART_PINS, WaitsAreJustified", "FAILED_PROMOTION_FORGOTTEN, WaitsAreJustified",
+        "RULES_SKIP_COLD_START, ColdStartInTime", "RULES_FORGET_REFUSER, RefuserIsPassedOver"
+    })
+    void aMistakeAboutRulesIsSeenByTheCheckThatIsMeantForIt(Mutation mutation, String invariant) {
+        assertThat(MutationSearch.run(mutation, RecordedSeeds.of(mutation), MutationSearch.MOST_SEEDS, 3).invariant()).isEqualTo(invariant);
     }
 
     @ParameterizedTest

@@ -39,6 +39,15 @@ final class RecordedSeeds {
             case READ_AS_YOU_GO -> 20;
             case ALREADY_OFF_COUNTS -> 5;
             case UNTESTED_LEVEL -> 9;
+            case STRANGER_FOR_PARTNER -> 107;
+            case MOVE_LEAVES_GROUP -> 43;
+            case GROUP_STAYS_SPLIT -> 187;
+            case RIVALS_STAY -> 26;
+            case AFTER_LIMIT_IGNORED -> 43;
+            case APART_PINS -> 35;
+            case FAILED_PROMOTION_FORGOTTEN -> 23;
+            case RULES_SKIP_COLD_START -> 15;
+            case RULES_FORGET_REFUSER -> 63;
             default -> 1;
         };
     }
