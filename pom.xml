@@ -40,6 +40,7 @@
     <module>services/console</module>
     <module>services/cli</module>
     <module>lab/commands</module>
+    <module>lab/suite</module>
     <module>infra/debian</module>
     <module>e2e-tests</module>
   </modules>
@@ -81,7 +82,7 @@
 
     <!--
       Surefire and Failsafe of every module leave out what is tagged so: @Tag("long"), which profile "all" runs too,
-      @Tag("release"), which is too long for CI, and @Tag("bench"), which measures.
+      @Tag("release"), which is never part of the gate, and @Tag("bench"), which measures.
     -->
     <excludedGroups>long,release,bench</excludedGroups>
     <!-- Tests live too briefly for the optimising compiler. A module whose tests compute for long empties this. -->
@@ -186,6 +187,7 @@
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
+      <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><version>${testcontainers.version}</version><scope>test</scope></dependency>
     </dependencies>
@@ -193,7 +195,7 @@
 
   <profiles>
     <profile>
-      <!-- What CI runs; with -Dgroups=long only what a plain build leaves out. -->
+      <!-- With -Dgroups=long only what a plain build leaves out. -->
       <id>all</id>
       <properties><excludedGroups>release,bench</excludedGroups></properties>
     </profile>
@@ -359,6 +361,19 @@
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration><version>[25,26)</version></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- For infra/ci/junit, which runs long tests on this build without Maven. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-class-path</id>
+            <phase>verify</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/test.classpath</outputFile></configuration>
           </execution>
         </executions>
       </plugin>

@@ -68,7 +68,6 @@ class ContainersIT {
     }
 
     @Test
-    @Tag("release")
     void aNodeThatIsHeardOfNoMoreButHearsAllIsFenced() {
         String owner = cluster.owner();
         machines.loseWhatItSends(owner, true);

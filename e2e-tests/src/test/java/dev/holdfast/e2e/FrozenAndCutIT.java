@@ -106,7 +106,6 @@ class FrozenAndCutIT {
     }
 
     @Test
-    @Tag("release")
     void aNodeThatIsHeardOfNoMoreButHearsAllIsFenced() throws IOException {
         String owner = cluster.owner();
         long before = cluster.epoch();

@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Mirror;
@@ -11,6 +12,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.request.Operator;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.view.overview.TransfersUnderWay;
 import java.nio.file.Files;
@@ -19,15 +21,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A mirrored machine under load loses no acknowledged row, whichever node dies, and whenever in a live migration. */
 @Order(102)
 @Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MirrorIT {
     private static final DemoGuest MACHINE = DemoGuest.ofKind("vm").orElseThrow();
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -35,18 +45,28 @@ class MirrorIT {
     private TestCluster cluster;
     private Runnable witness;
 
-    @BeforeEach
+    @BeforeAll
     void start() {
         cluster = VirtualMachineIT.machine();
+        cluster.keepFromOthers();
         witness = MACHINE.witness(cluster.machines().evidence());
         cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run"));
+        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
     }
 
-    @AfterEach
+    /** The test before has left a node off. */
+    @BeforeEach
+    void allNodesAreOn() {
+        cluster.healLinks();
+        cluster.bringUp();
+        cluster.awaitCalm();
+        await("one volume is live", guest -> guest.liveCopies().size() == 1);
+    }
+
+    @AfterAll
     void stop() {
         try (TestCluster started = cluster) {
             if (started != null) {
-                started.keepFromOthers();
                 witness.run();
                 started.proveSafety();
             }
@@ -54,8 +74,8 @@ class MirrorIT {
     }
 
     @Test
+    @Order(1)
     void itIsMirroredMigratedAndFailedOver() throws Exception {
-        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
         String mirror = awaitMirror();
         assertThat(cluster.holdfast("status").text()).contains(mirror + " in sync");
 
@@ -76,51 +96,51 @@ class MirrorIT {
         expectEveryRow();
         assertThat(cluster.holdfast(0, "receipt", "vm").replaceAll("\\s+", " "))
                 .containsPattern("decision \\d+ says .mirror on . is in sync");
-        awaitMirror();
-        bringBack(mirror);
+    }
 
-        String source = cluster.owner();
-        beginSlowMigration();
-        cluster.kill(source);
-        cluster.awaitAnsweringElsewhere(source);
+    @Order(2)
+    @ParameterizedTest(name = "{0}, its source: {1}")
+    @CsvSource({"PREPARING, true", "PREPARING, false", "COPYING, true", "COPYING, false", "SWITCHED, true", "SWITCHED, false"})
+    void aLiveMigrationBearsTheLossOfEitherNodeAtEachStep(Migration.Stage stage, boolean killsSource) throws Exception {
+        // Before the target has the disks, and after the end, only a mirror keeps every row.
+        String target = awaitMirror();
+        String victim = killsSource ? cluster.owner() : target;
+        Path arrived = MachineSockets.of(cluster.processes().folder().node(target).run(), "vm").arrived();
+        Files.deleteIfExists(arrived);
+        if (stage == Migration.Stage.COPYING) {
+            beginSlowMigration();
+        } else {
+            cluster.ask(new OperatorCommand.Switchover("vm", target)).orFailed();
+        }
+        assertThat(stage != Migration.Stage.SWITCHED || Waiting.until(() -> Files.exists(arrived), PATIENCE, Duration.ofMillis(1)))
+                .isTrue();
+
+        cluster.kill(victim);
+        confirmOff(victim);
+        // It boots while the machine does, and its old volume must not count.
+        cluster.start(victim);
+
         expectEveryRow();
     }
 
     @Test
-    @Tag("release")
-    void aLiveMigrationBearsTheLossOfEitherNodeAtEachStep() throws Exception {
-        for (Migration.Stage stage :
-                List.of(Migration.Stage.PREPARING, Migration.Stage.COPYING, Migration.Stage.SWITCHED)) {
-            for (boolean killsSource : List.of(true, false)) {
-                // Before the target has the disks, and after the end, only a mirror keeps every row.
-                cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
-                String target = awaitMirror();
-                String victim = killsSource ? cluster.owner() : target;
-                Path arrived = MachineSockets.of(
-                                cluster.processes().folder().node(target).run(), "vm")
-                        .arrived();
-                Files.deleteIfExists(arrived);
-                if (stage == Migration.Stage.COPYING) {
-                    beginSlowMigration();
-                } else {
-                    cluster.ask(new OperatorCommand.Switchover("vm", target)).orFailed();
-                }
-                assertThat(stage != Migration.Stage.SWITCHED
-                                || Waiting.until(() -> Files.exists(arrived), PATIENCE, Duration.ofMillis(1)))
-                        .isTrue();
-                cluster.kill(victim);
-                cluster.awaitLiveness(victim, Liveness.FENCED);
-                cluster.awaitAnsweringElsewhere(victim);
-                expectEveryRow();
-                bringBack(victim);
-            }
-        }
+    @Order(3)
+    void allNodesLoseTheirPowerAndItsOwnStaysAway() throws Exception {
+        shortenColdStartWait();
+        awaitMirror();
+        String owner = cluster.owner();
+
+        cluster.kill("a", "b", "c");
+        Stream.of("a", "b", "c").filter(node -> !node.equals(owner)).forEach(cluster::start);
+
+        cluster.await("it runs without its node", PATIENCE, () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
+        expectEveryRow();
     }
 
     @Test
+    @Order(4)
     @Tag("release")
-    void itsMirrorStopsHangsAndLosesPowerWithIt() throws Exception {
-        cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
+    void itsMirrorStopsAndHangs() throws Exception {
         String stopped = awaitMirror();
         cluster.holdfast(0, "node", "stop", stopped, "--no-drain");
         assertThat(cluster.events(MirrorEvent.MirrorChanged.class))
@@ -138,14 +158,6 @@ class MirrorIT {
         await("the third node mirrors it", guest -> guest.completeMirror().isPresent() && !guest.isMirroredOn(silent));
         bringBack(silent);
 
-        awaitMirror();
-        String owner = cluster.owner();
-        cluster.kill("a", "b", "c");
-        Stream.of("a", "b", "c").filter(node -> !node.equals(owner)).forEach(cluster::start);
-        cluster.await(
-                "it runs without its node",
-                Duration.ofMinutes(8),
-                () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
         expectEveryRow();
 
         cluster.holdfast(0, "guest", "set", "vm", "replication.mode=snapshots");
@@ -155,6 +167,26 @@ class MirrorIT {
         await(
                 "its disks are its own again",
                 guest -> guest.mirror().stage() == Mirror.Stage.OFF && Files.notExists(relay));
+    }
+
+    /** As a person who sees that the node is off. That saves the wait for its silence, which the first test has. */
+    private void confirmOff(String node) {
+        cluster.await(node + " is fenced", PATIENCE, () -> cluster.state()
+                .map(state -> state.node(node).liveness())
+                .filter(liveness -> liveness == Liveness.FENCED
+                        || liveness == Liveness.SUSPECT && cluster.ask(new OperatorCommand.ConfirmOff(node)).accepted())
+                .isPresent());
+    }
+
+    private void shortenColdStartWait() {
+        ClusterSettings now = cluster.state().orElseThrow().settings();
+        ClusterSettings next = new ClusterSettings(
+                now.version() + 1, now.clusterId(), now.heartbeatTopicId(), now.voters(), now.timing(), Duration.ofSeconds(5),
+                now.suspectRounds(), "tester", "a short wait at a cold start");
+        new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE).change(next).orFailed();
+        cluster.await("all nodes run these settings", PATIENCE, () -> cluster.state()
+                .filter(state -> state.nodes().values().stream().allMatch(node -> node.settingsVersion() == next.version()))
+                .isPresent());
     }
 
     private void beginSlowMigration() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The named snapshots of a program on ZFS: on a node that missed them, after a failover, and as a clone. */
-@Tag("release")
+@Tag("long")
 class NamedSnapshotsIT {
 
     @RegisterExtension

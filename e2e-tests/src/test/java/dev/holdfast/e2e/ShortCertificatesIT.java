@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Certificates that last ten minutes, for an hour. {@code -Dlifetime=2m -Dminutes=6} is the same in short. */
+/** Certificates that last two minutes, for six minutes. {@code -Dlifetime=10m -Dminutes=60} is the long form. */
 @Tag("release")
 class ShortCertificatesIT {
 
     @Test
     void theClusterRenewsThemByItselfAndFailsOverInBetween() throws Exception {
-        String lifetime = System.getProperty("lifetime", "10m");
-        Duration half = Duration.ofMinutes(Long.getLong("minutes", 60)).dividedBy(2);
+        String lifetime = System.getProperty("lifetime", "2m");
+        Duration half = Duration.ofMinutes(Long.getLong("minutes", 6)).dividedBy(2);
         try (TestCluster cluster = TestCluster.secured("short-certificates", Duration.ofSeconds(30))) {
             cluster.holdfast(ExitCode.OK, "security", "lifetime", lifetime);
             Map<String, Set<Instant>> ends = new TreeMap<>();

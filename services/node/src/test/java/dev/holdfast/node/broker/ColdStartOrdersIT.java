@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * All brokers lose their power and one stays away: the other two lead every partition, and have every record that was
  * acknowledged. No transaction is left half done. In all orders of dying and returning; {@code "-Dorder=abc .*"} runs those that die so.
  */
-@Tag("release")
+@Tag("long")
 class ColdStartOrdersIT {
     private static final String TOPIC = TopicCatalogue.NODE_HEARTBEATS.name();
     private static final String GROUP = "orders";
@@ -71,6 +71,13 @@ class ColdStartOrdersIT {
                         .map(back -> Arguments.of(dying, back)));
     }
 
+    /** The one that dies first lacks records, and the one that dies last stays away. */
+    @Test
+    void theFirstTwoToDieLeadEverythingAndHaveAllThatWasAcknowledged() throws Exception {
+        twoOfThreeLeadEverythingAndHaveAllThatWasAcknowledged("abc", "ab");
+    }
+
+    @Tag("release")
     @ParameterizedTest(name = "dying {0}, returning {1}")
     @MethodSource("orders")
     void twoOfThreeLeadEverythingAndHaveAllThatWasAcknowledged(String dying, String returning) throws Exception {

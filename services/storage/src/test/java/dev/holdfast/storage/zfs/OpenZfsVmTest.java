@@ -45,6 +45,6 @@ class OpenZfsVmTest {
         Process running = suite.start();
         // Maven talks to this process over its standard streams, so a child must not inherit them.
         running.getInputStream().transferTo(System.out);
-        assertThat(running.waitFor()).as("exit code of infra/ci/openzfs-vm suite").isZero();
+        assertThat(running.waitFor()).as("exit code of infra/ci/openzfs-vm suite; 77 for the tests that only zfs-fuse needs").isIn(0, 77);
     }
 }
