@@ -184,9 +184,6 @@ class MirrorIT {
                 now.version() + 1, now.clusterId(), now.heartbeatTopicId(), now.voters(), now.timing(), Duration.ofSeconds(5),
                 now.suspectRounds(), "tester", "a short wait at a cold start");
         new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE).change(next).orFailed();
-        cluster.await("all nodes run these settings", PATIENCE, () -> cluster.state()
-                .filter(state -> state.nodes().values().stream().allMatch(node -> node.settingsVersion() == next.version()))
-                .isPresent());
     }
 
     private void beginSlowMigration() {

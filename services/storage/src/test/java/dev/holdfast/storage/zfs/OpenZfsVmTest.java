@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The tests of the driver on real OpenZFS, in a virtual machine: see docs/contributing.md#test-on-real-openzfs. */
+/** The tests of the driver on real OpenZFS, in a virtual machine: see docs/testing.md#test-on-real-openzfs. */
 class OpenZfsVmTest {
 
     @Test
