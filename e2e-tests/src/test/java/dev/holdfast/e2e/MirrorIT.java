@@ -100,19 +100,29 @@ class MirrorIT {
 
     @Order(2)
     @ParameterizedTest(name = "{0}, its source: {1}")
-    @CsvSource({"PREPARING, true", "PREPARING, false", "COPYING, true", "COPYING, false", "SWITCHED, true", "SWITCHED, false"})
+    @CsvSource({
+        "PREPARING, true",
+        "PREPARING, false",
+        "COPYING, true",
+        "COPYING, false",
+        "SWITCHED, true",
+        "SWITCHED, false"
+    })
     void aLiveMigrationBearsTheLossOfEitherNodeAtEachStep(Migration.Stage stage, boolean killsSource) throws Exception {
         // Before the target has the disks, and after the end, only a mirror keeps every row.
         String target = awaitMirror();
         String victim = killsSource ? cluster.owner() : target;
-        Path arrived = MachineSockets.of(cluster.processes().folder().node(target).run(), "vm").arrived();
+        Path arrived = MachineSockets.of(
+                        cluster.processes().folder().node(target).run(), "vm")
+                .arrived();
         Files.deleteIfExists(arrived);
         if (stage == Migration.Stage.COPYING) {
             beginSlowMigration();
         } else {
             cluster.ask(new OperatorCommand.Switchover("vm", target)).orFailed();
         }
-        assertThat(stage != Migration.Stage.SWITCHED || Waiting.until(() -> Files.exists(arrived), PATIENCE, Duration.ofMillis(1)))
+        assertThat(stage != Migration.Stage.SWITCHED
+                        || Waiting.until(() -> Files.exists(arrived), PATIENCE, Duration.ofMillis(1)))
                 .isTrue();
 
         cluster.kill(victim);
@@ -133,7 +143,10 @@ class MirrorIT {
         cluster.kill("a", "b", "c");
         Stream.of("a", "b", "c").filter(node -> !node.equals(owner)).forEach(cluster::start);
 
-        cluster.await("it runs without its node", PATIENCE, () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
+        cluster.await(
+                "it runs without its node",
+                PATIENCE,
+                () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
         expectEveryRow();
     }
 
@@ -171,19 +184,33 @@ class MirrorIT {
 
     /** As a person who sees that the node is off. That saves the wait for its silence, which the first test has. */
     private void confirmOff(String node) {
-        cluster.await(node + " is fenced", PATIENCE, () -> cluster.state()
-                .map(state -> state.node(node).liveness())
-                .filter(liveness -> liveness == Liveness.FENCED
-                        || liveness == Liveness.SUSPECT && cluster.ask(new OperatorCommand.ConfirmOff(node)).accepted())
-                .isPresent());
+        cluster.await(
+                node + " is fenced",
+                PATIENCE,
+                () -> cluster.state()
+                        .map(state -> state.node(node).liveness())
+                        .filter(liveness -> liveness == Liveness.FENCED
+                                || liveness == Liveness.SUSPECT
+                                        && cluster.ask(new OperatorCommand.ConfirmOff(node))
+                                                .accepted())
+                        .isPresent());
     }
 
     private void shortenColdStartWait() {
         ClusterSettings now = cluster.state().orElseThrow().settings();
         ClusterSettings next = new ClusterSettings(
-                now.version() + 1, now.clusterId(), now.heartbeatTopicId(), now.voters(), now.timing(), Duration.ofSeconds(5),
-                now.suspectRounds(), "tester", "a short wait at a cold start");
-        new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE).change(next).orFailed();
+                now.version() + 1,
+                now.clusterId(),
+                now.heartbeatTopicId(),
+                now.voters(),
+                now.timing(),
+                Duration.ofSeconds(5),
+                now.suspectRounds(),
+                "tester",
+                "a short wait at a cold start");
+        new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE)
+                .change(next)
+                .orFailed();
     }
 
     private void beginSlowMigration() {

@@ -64,7 +64,8 @@ final class Gate {
 
     /** @return what went wrong */
     private List<String> run(String module, List<GateFile.Entry> entries) throws IOException, InterruptedException {
-        String tests = entries.stream().map(entry -> entry.selector().toString()).collect(Collectors.joining(" "));
+        String tests =
+                entries.stream().map(entry -> entry.selector().toString()).collect(Collectors.joining(" "));
         Duration expected = entries.stream().map(GateFile.Entry::onASlowHost).reduce(Duration.ZERO, Duration::plus);
         Unit unit = new Unit(
                 module,
@@ -107,7 +108,8 @@ final class Gate {
         }
         Map<String, Long> seconds = new HashMap<>();
         Line.read(file)
-                .forEach(line -> seconds.put(line.rest(), Long.valueOf(line.words().getFirst())));
+                .forEach(line ->
+                        seconds.put(line.rest(), Long.valueOf(line.words().getFirst())));
         return seconds;
     }
 }

@@ -46,7 +46,8 @@ record GateFile(Path file, Duration budget, Optional<Pattern> unavailable, List<
             switch (line.words().getFirst()) {
                 case "budget" ->
                     budget = Durations.parse(line.rest())
-                            .orElseThrow(() -> line.wrong("the budget is '" + line.rest() + "'; " + Durations.EXAMPLES));
+                            .orElseThrow(
+                                    () -> line.wrong("the budget is '" + line.rest() + "'; " + Durations.EXAMPLES));
                 case "slowdown" -> slowdown = slowdown(line);
                 case "unavailable" -> unavailable.add(line.pattern(line.rest()).pattern());
                 default -> entries.add(entry(line, slowdown));

@@ -82,7 +82,8 @@ public final class JUnitMain implements TestExecutionListener {
 
     private void requireFound(String kind, TestSelector selector) {
         if (!selected.contains(selector.className())
-                || !selector.methods().stream().allMatch(name -> selected.contains(selector.className() + "#" + name))) {
+                || !selector.methods().stream()
+                        .allMatch(name -> selected.contains(selector.className() + "#" + name))) {
             failed++;
             out.println(CommandRun.FAILED + selector + " names no test of the kind " + kind);
         }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class Main {
 
     /** It also writes the class paths that {@code infra/ci/junit} needs. */
-    private static final Unit BUILD =
-            new Unit("build", Duration.ofMinutes(30), "mvn -B verify -DskipTests -DskipITs", List.of(), Optional.empty());
+    private static final Unit BUILD = new Unit(
+            "build", Duration.ofMinutes(30), "mvn -B verify -DskipTests -DskipITs", List.of(), Optional.empty());
 
     private final Repository repository;
     private final Options options;

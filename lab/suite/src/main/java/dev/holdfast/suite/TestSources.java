@@ -21,8 +21,8 @@ final class TestSources {
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
     private static final Pattern TYPE = Pattern.compile("(?m)^(?:\\w+ )*class \\w+(?: extends (\\w+))?");
     /** A method or a nested class, behind the lines of its annotations. */
-    private static final Pattern MEMBER =
-            Pattern.compile("(?m)^( +@(?:.*\\R(?: +@| {8,}+| +}\\)))*.*\\R) +(?:\\w+ )*(?:void|class|\\w+<\\w+>) (\\w+)");
+    private static final Pattern MEMBER = Pattern.compile(
+            "(?m)^( +@(?:.*\\R(?: +@| {8,}+| +}\\)))*.*\\R) +(?:\\w+ )*(?:void|class|\\w+<\\w+>) (\\w+)");
 
     private static final Pattern RUNS = Pattern.compile("@(Test|ParameterizedTest|RepeatedTest|TestFactory|Nested)\\b");
 

@@ -52,7 +52,10 @@ record Checkout(Path root) {
         all.addAll(List.of(arguments));
         StringBuilder text = new StringBuilder();
         int code = Main.run(
-                root, all, clock, line -> text.append(line.replaceAll(" +", " ")).append('\n'));
+                root,
+                all,
+                clock,
+                line -> text.append(line.replaceAll(" +", " ")).append('\n'));
         return new Said(code, text.toString());
     }
 

@@ -52,7 +52,6 @@ class CampaignTest {
     }
 
     @Tag("long")
-    @Tag("model")
     @ParameterizedTest
     @CsvSource({"CLOCK_WRONG, 200", "WATCHDOG_LATE, 200", "LOST_UNSEEN, 400", "FROZEN, 100", "LEVEL_LIES, 100"})
     void whatIsBeyondThatIsFound(Fault fault, long most) {

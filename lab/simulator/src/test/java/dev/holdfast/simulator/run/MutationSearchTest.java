@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the simulator does not see when it is there, it would not see in the product either. */
 @Tag("long")
-@Tag("model")
 class MutationSearchTest {
 
     @ParameterizedTest

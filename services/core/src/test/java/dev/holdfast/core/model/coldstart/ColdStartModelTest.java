@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cold start: the newest data wins in whatever order the voters return; without any clause of the rule it does not. */
 @Tag("long")
-@Tag("model")
 class ColdStartModelTest {
 
     private static final int MOST_STATES = 300_000;

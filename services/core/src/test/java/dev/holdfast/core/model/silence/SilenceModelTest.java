@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * node is.
  */
 @Tag("long")
-@Tag("model")
 class SilenceModelTest {
 
     private static final int MOST_STATES = 2_000_000;

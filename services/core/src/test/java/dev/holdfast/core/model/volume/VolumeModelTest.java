@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** R11: nothing is rolled back while a volume changes hands; without any clause of the rule, something is. */
 @Tag("long")
-@Tag("model")
 class VolumeModelTest {
 
     private static final int MOST_STATES = 300_000;
