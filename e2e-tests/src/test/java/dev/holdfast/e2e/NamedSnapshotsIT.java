@@ -25,6 +25,23 @@ class NamedSnapshotsIT {
     void aSnapshotOutlivesRetentionAndItsNode() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabaseOnZfs(
                 "named", Duration.ofSeconds(2), POOLS.pools().dataset())) {
+            cluster.keepFromOthers();
+            String first = cluster.owner();
+            Path chart = Files.writeString(chart(cluster, first, cluster.database()), "whole");
+            cluster.holdfast(0, "guest", "snapshot", cluster.database(), "before");
+            Files.writeString(chart, "broken");
+
+            rollBackAfterAFailover(cluster, first, "before");
+
+            cluster.proveSafety();
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void itReachesANodeThatMissedItAndCanBeCloned() throws Exception {
+        try (TestCluster cluster = TestCluster.withDatabaseOnZfs(
+                "named", Duration.ofSeconds(2), POOLS.pools().dataset())) {
             String guest = cluster.database();
             String first = cluster.owner();
             String late = first.equals("c") ? "b" : "c";
@@ -47,19 +64,7 @@ class NamedSnapshotsIT {
                                     .size()
                             == 3);
             cluster.awaitCalm();
-            for (int i = 0; i <= ReplicationPolicy.DEFAULT.keep(); i++) {
-                cluster.holdfast(0, "replicate", "now", guest);
-            }
-
-            cluster.kill(first);
-            cluster.awaitAnsweringElsewhere(first);
-            long epoch = cluster.epoch();
-            cluster.holdfast(0, "guest", "rollback", guest, name, "--yes");
-            cluster.awaitAnsweringAgain(epoch);
-            Path chart = chart(cluster, cluster.owner(), guest);
-            assertThat(chart).hasContent("whole");
-            assertThat(chart.getParent().resolveSibling("aside/before-rollback/chart"))
-                    .hasContent("broken");
+            rollBackAfterAFailover(cluster, first, name);
 
             cluster.start(first);
             cluster.awaitCalm();
@@ -86,6 +91,23 @@ class NamedSnapshotsIT {
             assertThat(chart(cluster, first, "trial")).hasContent("whole");
             cluster.holdfast(0, "replay");
         }
+    }
+
+    private static void rollBackAfterAFailover(TestCluster cluster, String first, String name) {
+        String guest = cluster.database();
+            for (int i = 0; i <= ReplicationPolicy.DEFAULT.keep(); i++) {
+                cluster.holdfast(0, "replicate", "now", guest);
+            }
+
+            cluster.kill(first);
+            cluster.awaitAnsweringElsewhere(first);
+            long epoch = cluster.epoch();
+            cluster.holdfast(0, "guest", "rollback", guest, name, "--yes");
+            cluster.awaitAnsweringAgain(epoch);
+            Path chart = chart(cluster, cluster.owner(), guest);
+            assertThat(chart).hasContent("whole");
+            assertThat(chart.getParent().resolveSibling("aside/before-rollback/chart"))
+                    .hasContent("broken");
     }
 
     private static Path chart(TestCluster cluster, String node, String guest) {

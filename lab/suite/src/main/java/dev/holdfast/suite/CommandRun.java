@@ -23,6 +23,7 @@ final class CommandRun {
     /** Followed by the seconds and the name of a test class that has passed. */
     static final String SECONDS = "seconds: ";
 
+    private static final Pattern SUMMARY = Pattern.compile("\\d+ passed, \\d+ failed, \\d+ skipped");
     private static final int EXIT_NOT_FOUND = 127;
     private static final Duration PROGRESS_EVERY = Duration.ofMinutes(1);
 
@@ -54,7 +55,7 @@ final class CommandRun {
                 .lines()
                 .toList();
         return ended
-                ? judge(process.exitValue(), unit.unavailable(), took, output)
+                ? judge(process.exitValue(), unit, took, output)
                 : new Ending(Outcome.FAILED, took, "ended at its limit of " + Durations.text(unit.limit()), output);
     }
 
@@ -72,7 +73,12 @@ final class CommandRun {
         return true;
     }
 
-    private static Ending judge(int exitCode, Optional<Pattern> unavailable, Duration took, List<String> output) {
+    private static Ending judge(int exitCode, Unit unit, Duration took, List<String> output) {
+        Optional<Pattern> unavailable = unit.unavailable();
+        Optional<String> summary = output.stream().filter(SUMMARY.asMatchPredicate()).reduce((_, last) -> last);
+        if (exitCode == 0 && summary.isEmpty() && unit.command().contains("infra/ci/junit ")) {
+            return new Ending(Outcome.FAILED, took, "its JVM ended before its tests did", output);
+        }
         if (exitCode == 0) {
             return new Ending(Outcome.PASSED, took, "", output);
         }
@@ -91,7 +97,7 @@ final class CommandRun {
                 .findFirst()
                 .map(skip -> new Ending(Outcome.SKIPPED, took, skip, output))
                 .orElseGet(() -> new Ending(
-                        Outcome.PASSED, took, skips.size() + " skipped for what cannot be had here", output));
+                        Outcome.PASSED, took, summary.orElse(skips.size() + " skipped") + ", as " + skips.getFirst(), output));
     }
 
     /** The rest of each line that begins so. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -35,11 +36,7 @@ final class Gate {
 
     /** @return whether all have passed, and none was skipped that could have run */
     boolean run(TestSources sources) throws IOException, InterruptedException {
-        List<String> problems = new ArrayList<>();
-        MavenReports.skips(repository.root()).stream()
-                .filter(skip ->
-                        gate.unavailable().filter(it -> it.matcher(skip).find()).isEmpty())
-                .forEach(skip -> problems.add("mvn verify skipped " + skip));
+        List<String> problems = leftOutByMaven(sources);
         for (Map.Entry<String, List<GateFile.Entry>> module : byModule(sources).entrySet()) {
             problems.addAll(run(module.getKey(), module.getValue()));
         }
@@ -50,6 +47,18 @@ final class Gate {
         out.accept("gate: " + (problems.isEmpty() ? "passed" : "FAILED") + ". What passed took "
                 + Durations.text(Duration.ofSeconds(seconds)) + ", of a budget of " + Durations.text(gate.budget()));
         return problems.isEmpty();
+    }
+
+    private List<String> leftOutByMaven(TestSources sources) throws IOException {
+        List<String> problems = new ArrayList<>();
+        MavenReports.skips(repository.root()).stream()
+                .filter(skip -> gate.unavailable().filter(it -> it.matcher(skip).find()).isEmpty())
+                .forEach(skip -> problems.add("mvn verify skipped " + skip));
+        Set<String> reported = MavenReports.classes(repository.root());
+        sources.all().stream()
+                .filter(type -> type.tests().containsValue(Set.of()) && !reported.contains(type.name()))
+                .forEach(type -> problems.add("mvn verify did not run " + type.name()));
+        return problems;
     }
 
     private Map<String, List<GateFile.Entry>> byModule(TestSources sources) throws IOException {

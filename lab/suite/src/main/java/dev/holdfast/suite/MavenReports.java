@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What Surefire and Failsafe have reported. They count a skipped test as no failure. */
@@ -23,14 +25,25 @@ final class MavenReports {
     /** Each skipped test, with its reason. */
     static List<String> skips(Path root) throws IOException {
         List<String> skips = new ArrayList<>();
-        try (Stream<Path> reports = Files.find(root, DEPTH, (path, _) -> isReport(path))) {
-            for (Path report : reports.toList()) {
+            for (Path report : reports(root)) {
                 SKIP.matcher(new String(Files.readAllBytes(report), StandardCharsets.UTF_8))
                         .results()
                         .forEach(skip -> skips.add(skip.group(2) + "#" + skip.group(1) + ":" + skip.group(3)));
             }
-        }
         return skips;
+    }
+
+    /** The simple names of the classes that have a report. */
+    static Set<String> classes(Path root) throws IOException {
+        return reports(root).stream()
+                .map(report -> report.getFileName().toString().replaceFirst(".*[.-](\\w+)(\\$.*)?\\.xml", "$1"))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<Path> reports(Path root) throws IOException {
+        try (Stream<Path> reports = Files.find(root, DEPTH, (path, _) -> isReport(path))) {
+            return reports.toList();
+        }
     }
 
     private static boolean isReport(Path path) {

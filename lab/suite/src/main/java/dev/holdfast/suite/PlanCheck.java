@@ -2,11 +2,13 @@ package dev.holdfast.suite;
 
 import dev.holdfast.suite.TestSources.TestClass;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +17,8 @@ final class PlanCheck {
 
     /** Only a command that begins so runs its tests as they are; any other repeats them with other tools or options. */
     private static final Pattern JUNIT = Pattern.compile("(.*)infra/ci/junit((?: +-D\\S+)*) +(\\w+) +(.*)");
+
+    private static final String PRODUCT = "services/*/src/main/*";
 
     private final TestSources sources;
     private final List<String> problems = new ArrayList<>();
@@ -34,11 +38,7 @@ final class PlanCheck {
         for (Unit unit : units.units()) {
             check.unit(unit);
         }
-        units.units().stream()
-                .flatMap(unit -> unit.covers().stream())
-                .distinct()
-                .filter(path -> repository.files(List.of(path)).isEmpty())
-                .forEach(path -> check.problems.add(UnitFile.PATH + " names the path " + path + ", which has no file"));
+        check.paths(repository, units);
         check.leftOut(units.replaced());
         return check.problems;
     }
@@ -48,6 +48,20 @@ final class PlanCheck {
             problems.add("the gate takes " + Durations.text(gate.onASlowHost()) + " on a slow host, and its budget is "
                     + Durations.text(gate.budget()) + ". Shorten a test, or move one to " + UnitFile.PATH);
         }
+    }
+
+    /** A change to code that no unit covers would leave every pass standing. */
+    private void paths(Repository repository, UnitFile units) {
+        List<String> covered = units.units().stream().flatMap(unit -> unit.covers().stream()).distinct().toList();
+        covered.stream()
+                .filter(path -> !Files.exists(repository.file(path)) && repository.files(List.of(path)).isEmpty())
+                .forEach(path -> problems.add(UnitFile.PATH + " names the path " + path + ", which has no file"));
+        Set<String> uncovered = new TreeSet<>(repository.files(List.of(PRODUCT)));
+        repository.files(covered).forEach(uncovered::remove);
+        uncovered.stream()
+                .map(path -> path.substring(0, path.lastIndexOf('/')))
+                .distinct()
+                .forEach(folder -> problems.add("no unit covers all of " + folder + ". Name it in " + UnitFile.PATH));
     }
 
     private void unit(Unit unit) throws IOException {

@@ -24,9 +24,11 @@ record Repository(Path root) {
         return git(List.of("rev-parse", "--verify", "--quiet", "--short=8", "--end-of-options", name + "^{commit}"));
     }
 
-    /** Where the work that is not pushed yet begins; without an upstream branch, the newest commit. */
+    /** Where the work that is not pushed yet begins. */
     String baseOfWork() {
-        return git(List.of("merge-base", "HEAD", "@{upstream}")).orElseGet(this::head);
+        return git(List.of("merge-base", "HEAD", "@{upstream}"))
+                .orElseThrow(() -> new BadInput(
+                        "this branch has no upstream, so say where the change begins: --changed --since COMMIT"));
     }
 
     boolean isAtOrAfter(String commit, String earlier) {

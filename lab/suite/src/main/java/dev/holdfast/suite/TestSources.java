@@ -3,14 +3,18 @@ package dev.holdfast.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +23,7 @@ import java.util.stream.Collectors;
 final class TestSources {
 
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(/\\*|\\*|//).*");
     private static final Pattern TYPE = Pattern.compile("(?m)^(?:\\w+ )*class \\w+(?: extends (\\w+))?");
     /** A method or a nested class, behind the lines of its annotations. */
     private static final Pattern MEMBER = Pattern.compile(
@@ -35,6 +40,7 @@ final class TestSources {
     }
 
     private final Map<String, String> paths = new TreeMap<>();
+    private final Map<String, Set<String>> wordsByPath = new HashMap<>();
     private final Repository repository;
 
     TestSources(Repository repository) {
@@ -46,8 +52,29 @@ final class TestSources {
         }
     }
 
-    Optional<String> pathOf(String name) {
-        return Optional.ofNullable(paths.get(name));
+    /** The sources of the test classes that the text names, and of the classes of their own packages that those use. */
+    Set<String> usedBy(String text) throws IOException {
+        Set<String> used = new TreeSet<>(named(words(text), ""));
+        Deque<String> unread = new ArrayDeque<>(used);
+        while (!unread.isEmpty()) {
+            String path = unread.pop();
+            if (!wordsByPath.containsKey(path)) {
+                wordsByPath.put(path, words(Files.readString(repository.file(path))));
+            }
+            named(wordsByPath.get(path), path.substring(0, path.lastIndexOf('/'))).stream()
+                    .filter(used::add)
+                    .forEach(unread::add);
+        }
+        return used;
+    }
+
+    private List<String> named(Set<String> words, String folder) {
+        return words.stream().map(paths::get).filter(path -> path != null && path.startsWith(folder)).toList();
+    }
+
+    /** Those outside comments. */
+    private static Set<String> words(String source) {
+        return new HashSet<>(List.of(COMMENT.matcher(source).replaceAll("").split("\\W+")));
     }
 
     Optional<TestClass> named(String name) throws IOException {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The list of units. Its first lines explain its format.
@@ -19,6 +18,9 @@ import java.util.stream.Stream;
 record UnitFile(List<Unit> units, Set<String> replaced) {
 
     static final String PATH = "infra/ci/units.txt";
+
+    /** Every unit covers these paths. */
+    private static final String OF_ALL = "@all";
 
     static UnitFile read(Repository repository, TestSources sources) throws IOException {
         Map<String, List<String>> groups = new HashMap<>();
@@ -48,7 +50,7 @@ record UnitFile(List<Unit> units, Set<String> replaced) {
                 .orElseThrow(() -> new BadInput("there is no unit '" + name + "'; --status lists them"));
     }
 
-    private static Unit unit(Line line, Map<String, List<String>> groups, TestSources sources) {
+    private static Unit unit(Line line, Map<String, List<String>> groups, TestSources sources) throws IOException {
         List<String> fields = List.of(line.text().split("\\s+\\|\\s+", 5));
         if (fields.size() < 4 || !fields.getFirst().matches("\\w[\\w.-]*")) {
             throw line.wrong("write a unit as: name | time limit | paths | command");
@@ -57,9 +59,8 @@ record UnitFile(List<Unit> units, Set<String> replaced) {
                 .orElseThrow(() -> line.wrong("the time limit is '" + fields.get(1) + "'; " + Durations.EXAMPLES));
         String command = fields.get(3);
         List<String> covers = expand(line, List.of(fields.get(2).split("\\s+")), groups);
-        Stream.of(command.split("\\W+"))
-                .flatMap(word -> sources.pathOf(word).stream())
-                .forEach(covers::add);
+        covers.addAll(groups.getOrDefault(OF_ALL, List.of()));
+        covers.addAll(sources.usedBy(command));
         Optional<String> unavailable = fields.stream().skip(4).findFirst();
         return new Unit(fields.getFirst(), limit, command, covers, unavailable.map(line::pattern));
     }

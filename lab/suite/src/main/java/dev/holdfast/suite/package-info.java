@@ -1,5 +1,5 @@
 /**
- * Runs the tests that {@code mvn verify} leaves out. In go {@code infra/ci/gate.txt} and {@code infra/ci/units.txt}; out come the
- * gate's verdict and {@code infra/ci/results.tsv}. See docs/testing.md.
+ * Runs the tests that {@code mvn verify} leaves out. In go the lists of the gate and of the suite's units. Out come the gate's
+ * verdict and each unit's newest result.
  */
 package dev.holdfast.suite;

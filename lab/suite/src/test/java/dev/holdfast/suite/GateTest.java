@@ -33,6 +33,8 @@ class GateTest {
              200 PullIT
             """;
 
+    private static final String PASSES = "echo '1 passed, 0 failed, 0 skipped'";
+
     @TempDir
     Path folder;
 
@@ -81,7 +83,7 @@ class GateTest {
 
     @Test
     void theSecondsOfARunAreRecorded() throws Exception {
-        junitDoes("echo 'seconds: 150 PullIT'");
+        junitDoes("echo 'seconds: 150 PullIT'; " + PASSES);
 
         assertThat(checkout.suite("--gate").code()).isZero();
         assertThat(checkout.suite("--record").code()).isZero();
@@ -104,7 +106,7 @@ class GateTest {
 
     @Test
     void aTestThatMavenSkippedFailsTheGate() throws Exception {
-        junitDoes("echo '1 passed'");
+        junitDoes(PASSES);
         checkout.write("services/one/target/surefire-reports/TEST-QuickTest.xml", """
                 <testcase name="backsUp" classname="QuickTest" time="0">
                   <skipped type="org.opentest4j.TestAbortedException"><![CDATA[Assumption failed: no restic
@@ -119,6 +121,43 @@ class GateTest {
 
         assertThat(gate.code()).isEqualTo(1);
         assertThat(gate.text()).containsPattern("QuickTest#backsUp.*no restic").doesNotContain("boots");
+    }
+
+    @Test
+    void aQuickTestThatMavenDidNotRunFailsTheGate() throws Exception {
+        junitDoes(PASSES);
+        checkout.write("one/src/test/java/pull/QuickTest.java", "class QuickTest {\n    @Test\n    void runs() {}\n}");
+        assertThat(checkout.suite("--gate").text()).contains("did not run QuickTest", "gate: FAILED");
+
+        checkout.write("one/target/surefire-reports/TEST-pull.QuickTest.xml", "<testsuite/>");
+        assertThat(checkout.suite("--gate").code()).isZero();
+    }
+
+    @Test
+    void aJvmThatEndsWithZeroInTheMiddleOfItsTestsFailsTheGate() throws Exception {
+        junitDoes("exit 0");
+
+        assertThat(checkout.suite("--gate").text()).contains("ended before its tests did", "gate: FAILED");
+    }
+
+    @Test
+    void thePlanFailsForCodeThatNoUnitCovers() throws Exception {
+        checkout.write("services/new/src/main/java/Code.java", "");
+
+        assertThat(checkout.suite("--plan").text()).contains("no unit covers all of services/new/src/main/java");
+    }
+
+    @Test
+    void aUnitCoversWhatItsTestsUse() throws Exception {
+        checkout.write(UnitFile.PATH, "often | 5m | two | infra/ci/junit release PullIT");
+        checkout.write("one/src/test/java/pull/PullIT.java", SOURCE.replace("{}", "{ Cluster.start(); }"));
+        checkout.write("one/src/test/java/pull/Cluster.java", "class Cluster {}");
+        checkout.commit();
+        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text()).doesNotContain("often");
+
+        checkout.write("one/src/test/java/pull/Cluster.java", "final class Cluster {}");
+
+        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text()).contains("often");
     }
 
     private void junitDoes(String script) throws Exception {

@@ -190,6 +190,7 @@ class SuiteTest {
         assertThat(checkout.suite("FIRST").code()).isZero();
 
         assertThat(checkout.suite("--for", "60").text()).contains("--for is '60'", "60m");
+        assertThat(checkout.suite("--changed").text()).contains("no upstream", "--since COMMIT");
         assertThat(checkout.suite("third").text()).contains("no unit 'third'");
         assertThat(checkout.suite("--status", "--since", "nowhere").code()).isEqualTo(2);
         checkout.write(ResultFile.PATH, "<<<<<<< HEAD\n");

@@ -6,6 +6,8 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
@@ -232,12 +234,11 @@ public final class Decider {
 
     /** The rules are read with the first settings and draw no chance, so a seed has the same faults under any rules. */
     private void take(Logged record) {
-        boolean isNew = state.settings() == null;
-        take(record.input(), record.appendedAt());
-        if (isNew && state.settings() != null && world.hasNewestRules) {
+        if (world.hasNewestRules && record.input().body() instanceof ClusterSettings && state.settings() == null) {
             RaiseRules raise = new RaiseRules(RulesVersion.NEWEST, "simulator");
-            take(new Input(record.input().at(), false, RaiseRules.KEY, raise), record.appendedAt());
+            take(new Input(new Position(record.input().at().topic(), 0), false, RaiseRules.KEY, raise), record.appendedAt());
         }
+        take(record.input(), record.appendedAt());
     }
 
     private void take(Input input, long appendedAt) {

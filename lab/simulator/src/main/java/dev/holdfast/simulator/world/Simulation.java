@@ -122,6 +122,8 @@ public final class Simulation {
             world.namesRoles = setting.oneIn(2);
             settings = Setup.with(settings, PowerSetup.install(world, settings.nodes(), new Chance(chance.seed())));
         }
+        // For the rules, which Decider reads there.
+        world.log.settings.skip();
         world.log.write(world.log.settings, "cluster", settings);
         for (Machine machine : world.machines) {
             world.in(world.chance.millis(0, 500), machine::powerOn);

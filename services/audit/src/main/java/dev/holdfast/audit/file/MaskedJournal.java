@@ -109,8 +109,10 @@ public final class MaskedJournal {
         }
         Map<String, byte[]> headers = new HashMap<>();
         input.headers().forEach((name, value) -> headers.put(name, mask.bytes(value)));
+        // The keys of settings name no guest, even if one is called "rules".
+        boolean isSetting = input.at().topic().equals(TopicCatalogue.CLUSTER_SETTINGS.name());
         return new JournalInput(
-                input.entry(), input.version(), input.at(), input.recordedAt(), mask.bytes(input.key()),
+                input.entry(), input.version(), input.at(), input.recordedAt(), isSetting ? input.key() : mask.bytes(input.key()),
                 masked(codecs.named(input.at().topic()), input.value()), headers, mask.text(input.says()));
     }
 

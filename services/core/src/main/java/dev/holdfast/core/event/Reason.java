@@ -67,6 +67,11 @@ public final class Reason {
         return reason == null ? null : reason.text();
     }
 
+    /** Null for null. For findings, whose words alerts store. */
+    public static String originalTextOf(Reason reason) {
+        return reason == null ? null : reason.originalText();
+    }
+
     /** Code and values in one string, without the sentence: {@code #no-replica(b)}. */
     public String key() {
         return appendKey(new StringBuilder(), this).toString();

@@ -111,7 +111,7 @@ public final class GuestFindings {
     /** The probe asks from the guest's own node, so it answers without a cable too. */
     private void links(GuestState guest, List<Finding> findings) {
         for (NodeState node : facts.state().nodes().values()) {
-            String refusal = Reason.textOf(GuestLinks.refusal(guest.spec(), node));
+            String refusal = Reason.originalTextOf(GuestLinks.refusal(guest.spec(), node));
             if (refusal == null || !guest.isWanted() || !node.isLive() || !guest.spec().allows(node.name())) {
                 continue;
             }

@@ -88,7 +88,7 @@ final class PlanFindings {
     private static Optional<Finding> ofRules(ClusterState state, GuestState guest) {
         return Optional.ofNullable(
                         guest.isWanted() && guest.move() == null && guest.phase() instanceof GuestPhase.Running running
-                                ? Reason.textOf(Affinity.broken(
+                                ? Reason.originalTextOf(Affinity.broken(
                                         state, guest, running.runner().node()))
                                 : null)
                 .map(rule -> Finding.warning(

@@ -25,6 +25,11 @@ public final class Topic {
         return end;
     }
 
+    /** Leaves an offset free. */
+    public void skip() {
+        end++;
+    }
+
     long append(String key, Message body, long now) {
         long offset = end++;
         records.add(new Logged(new Input(new Position(name, offset), heartbeats, key, body), now));
