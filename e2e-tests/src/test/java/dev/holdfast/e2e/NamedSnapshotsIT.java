@@ -95,19 +95,19 @@ class NamedSnapshotsIT {
 
     private static void rollBackAfterAFailover(TestCluster cluster, String first, String name) {
         String guest = cluster.database();
-            for (int i = 0; i <= ReplicationPolicy.DEFAULT.keep(); i++) {
-                cluster.holdfast(0, "replicate", "now", guest);
-            }
+        for (int i = 0; i <= ReplicationPolicy.DEFAULT.keep(); i++) {
+            cluster.holdfast(0, "replicate", "now", guest);
+        }
 
-            cluster.kill(first);
-            cluster.awaitAnsweringElsewhere(first);
-            long epoch = cluster.epoch();
-            cluster.holdfast(0, "guest", "rollback", guest, name, "--yes");
-            cluster.awaitAnsweringAgain(epoch);
-            Path chart = chart(cluster, cluster.owner(), guest);
-            assertThat(chart).hasContent("whole");
-            assertThat(chart.getParent().resolveSibling("aside/before-rollback/chart"))
-                    .hasContent("broken");
+        cluster.kill(first);
+        cluster.awaitAnsweringElsewhere(first);
+        long epoch = cluster.epoch();
+        cluster.holdfast(0, "guest", "rollback", guest, name, "--yes");
+        cluster.awaitAnsweringAgain(epoch);
+        Path chart = chart(cluster, cluster.owner(), guest);
+        assertThat(chart).hasContent("whole");
+        assertThat(chart.getParent().resolveSibling("aside/before-rollback/chart"))
+                .hasContent("broken");
     }
 
     private static Path chart(TestCluster cluster, String node, String guest) {

@@ -75,7 +75,8 @@ final class CommandRun {
 
     private static Ending judge(int exitCode, Unit unit, Duration took, List<String> output) {
         Optional<Pattern> unavailable = unit.unavailable();
-        Optional<String> summary = output.stream().filter(SUMMARY.asMatchPredicate()).reduce((_, last) -> last);
+        Optional<String> summary =
+                output.stream().filter(SUMMARY.asMatchPredicate()).reduce((_, last) -> last);
         if (exitCode == 0 && summary.isEmpty() && unit.command().contains("infra/ci/junit ")) {
             return new Ending(Outcome.FAILED, took, "its JVM ended before its tests did", output);
         }
@@ -97,7 +98,10 @@ final class CommandRun {
                 .findFirst()
                 .map(skip -> new Ending(Outcome.SKIPPED, took, skip, output))
                 .orElseGet(() -> new Ending(
-                        Outcome.PASSED, took, summary.orElse(skips.size() + " skipped") + ", as " + skips.getFirst(), output));
+                        Outcome.PASSED,
+                        took,
+                        summary.orElse(skips.size() + " skipped") + ", as " + skips.getFirst(),
+                        output));
     }
 
     /** The rest of each line that begins so. */

@@ -52,7 +52,8 @@ final class Gate {
     private List<String> leftOutByMaven(TestSources sources) throws IOException {
         List<String> problems = new ArrayList<>();
         MavenReports.skips(repository.root()).stream()
-                .filter(skip -> gate.unavailable().filter(it -> it.matcher(skip).find()).isEmpty())
+                .filter(skip ->
+                        gate.unavailable().filter(it -> it.matcher(skip).find()).isEmpty())
                 .forEach(skip -> problems.add("mvn verify skipped " + skip));
         Set<String> reported = MavenReports.classes(repository.root());
         sources.all().stream()

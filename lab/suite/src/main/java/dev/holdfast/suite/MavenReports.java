@@ -25,11 +25,11 @@ final class MavenReports {
     /** Each skipped test, with its reason. */
     static List<String> skips(Path root) throws IOException {
         List<String> skips = new ArrayList<>();
-            for (Path report : reports(root)) {
-                SKIP.matcher(new String(Files.readAllBytes(report), StandardCharsets.UTF_8))
-                        .results()
-                        .forEach(skip -> skips.add(skip.group(2) + "#" + skip.group(1) + ":" + skip.group(3)));
-            }
+        for (Path report : reports(root)) {
+            SKIP.matcher(new String(Files.readAllBytes(report), StandardCharsets.UTF_8))
+                    .results()
+                    .forEach(skip -> skips.add(skip.group(2) + "#" + skip.group(1) + ":" + skip.group(3)));
+        }
         return skips;
     }
 

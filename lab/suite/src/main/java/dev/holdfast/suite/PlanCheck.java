@@ -52,9 +52,13 @@ final class PlanCheck {
 
     /** A change to code that no unit covers would leave every pass standing. */
     private void paths(Repository repository, UnitFile units) {
-        List<String> covered = units.units().stream().flatMap(unit -> unit.covers().stream()).distinct().toList();
+        List<String> covered = units.units().stream()
+                .flatMap(unit -> unit.covers().stream())
+                .distinct()
+                .toList();
         covered.stream()
-                .filter(path -> !Files.exists(repository.file(path)) && repository.files(List.of(path)).isEmpty())
+                .filter(path -> !Files.exists(repository.file(path))
+                        && repository.files(List.of(path)).isEmpty())
                 .forEach(path -> problems.add(UnitFile.PATH + " names the path " + path + ", which has no file"));
         Set<String> uncovered = new TreeSet<>(repository.files(List.of(PRODUCT)));
         repository.files(covered).forEach(uncovered::remove);

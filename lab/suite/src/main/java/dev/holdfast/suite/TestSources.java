@@ -69,7 +69,10 @@ final class TestSources {
     }
 
     private List<String> named(Set<String> words, String folder) {
-        return words.stream().map(paths::get).filter(path -> path != null && path.startsWith(folder)).toList();
+        return words.stream()
+                .map(paths::get)
+                .filter(path -> path != null && path.startsWith(folder))
+                .toList();
     }
 
     /** Those outside comments. */

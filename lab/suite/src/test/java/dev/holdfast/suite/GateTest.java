@@ -153,11 +153,13 @@ class GateTest {
         checkout.write("one/src/test/java/pull/PullIT.java", SOURCE.replace("{}", "{ Cluster.start(); }"));
         checkout.write("one/src/test/java/pull/Cluster.java", "class Cluster {}");
         checkout.commit();
-        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text()).doesNotContain("often");
+        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text())
+                .doesNotContain("often");
 
         checkout.write("one/src/test/java/pull/Cluster.java", "final class Cluster {}");
 
-        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text()).contains("often");
+        assertThat(checkout.suite("--changed", "--since", "HEAD", "--dry-run").text())
+                .contains("often");
     }
 
     private void junitDoes(String script) throws Exception {
