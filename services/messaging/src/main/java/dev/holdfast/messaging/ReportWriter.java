@@ -3,9 +3,10 @@ package dev.holdfast.messaging;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.encoding.binding.BindingException;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Files reports in the order they were given, each until the log has acknowledged it: a Stopped that got lost would
- * keep its guest down for ever.
+ * keep its guest down for ever. A report with a subject replaces one of the same subject that still waits, so that routine
+ * reports neither fill the heap nor hold up the others while the log is out of reach.
  *
  * @param <T> what is reported
  */
@@ -22,10 +24,12 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportWriter.class);
     private static final Duration RETRY = Duration.ofMillis(200);
 
-    private final BlockingQueue<T> waiting = new LinkedBlockingQueue<>();
+    /** By subject, oldest first. A report without a subject has a key of its own. */
+    private final SequencedMap<Object, T> waiting = new LinkedHashMap<>();
     private final AtomicInteger unacknowledged = new AtomicInteger();
     private final TopicWriter<T> topic;
     private final Function<T, String> key;
+    private final Function<T, Optional<?>> subject;
     private final Thread thread;
     private volatile boolean closing;
 
@@ -35,15 +39,31 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
      * @param name of the thread, for people
      */
     public ReportWriter(TopicWriter<T> topic, Function<T, String> key, String name) {
+        this(topic, key, _ -> Optional.empty(), name);
+    }
+
+    /** @param subject empty for a report that no later one replaces */
+    public ReportWriter(TopicWriter<T> topic, Function<T, String> key, Function<T, Optional<?>> subject, String name) {
         this.topic = topic;
+        this.subject = subject;
         this.key = key;
         this.thread = Thread.ofPlatform().name(name).daemon().start(this::run);
     }
 
     /** Takes a report; returns at once. */
-    public void file(T report) {
-        unacknowledged.incrementAndGet();
-        waiting.add(report);
+    public synchronized void file(T report) {
+        Object about = subject.apply(report).map(Object.class::cast).orElseGet(Object::new);
+        if (waiting.putLast(about, report) == null) {
+            unacknowledged.incrementAndGet();
+        }
+        notifyAll();
+    }
+
+    private synchronized T take() throws InterruptedException {
+        while (waiting.isEmpty()) {
+            wait();
+        }
+        return waiting.pollFirstEntry().getValue();
     }
 
     /** Whether everything given was acknowledged. */
@@ -54,7 +74,7 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
     private void run() {
         try {
             while (!closing) {
-                send(waiting.take());
+                send(take());
                 unacknowledged.decrementAndGet();
             }
         } catch (InterruptedException closed) {

@@ -99,6 +99,29 @@ class WritingTest {
         assertThat(producer.history()).hasSize(1);
     }
 
+    @Test
+    void whileTheLogIsOutOfReachAReportReplacesTheWaitingOneOfItsSubject() throws Exception {
+        MockProducer<byte[], byte[]> stalled = new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
+        try (ReportWriter<FenceReport> reports = new ReportWriter<>(
+                new TopicWriter<>(REPORTS, stalled, encoder), FenceReport::node,
+                report -> Optional.of(report.by()).filter("routine"::equals), "reports")) {
+            reports.file(OFF);
+            for (int i = 1; i <= 100_000; i++) {
+                reports.file(new FenceReport("a", new Incarnation(1, 1), false, "routine", "try " + i));
+                if (i == 50_000) {
+                    reports.file(OFF);
+                }
+            }
+            while (!reports.isDone()) {
+                stalled.completeNext();
+                Thread.sleep(1);
+            }
+        }
+
+        assertThat(readBack(stalled.history())).extracting(each -> ((FenceReport) ((Received.Message) each).body()).detail())
+                .containsExactly("off", "off", "try 100000");
+    }
+
     private List<Received> readBack(List<ProducerRecord<byte[], byte[]>> records) {
         TopicPartition partition = new TopicPartition(REPORTS.name(), 0);
         try (MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none")) {

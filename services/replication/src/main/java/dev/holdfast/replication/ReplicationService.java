@@ -151,7 +151,7 @@ public final class ReplicationService implements AutoCloseable {
         this.driver = driver;
         this.floors = floors;
         this.sender = sender;
-        this.reports = new ReportWriter<>(reports, ReplicaReport::guest, "replica-reports");
+        this.reports = new ReportWriter<>(reports, ReplicaReport::guest, RoutineReports::subjectOf, "replica-reports");
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.clock = clock;
         this.placeholders = placeholders;
