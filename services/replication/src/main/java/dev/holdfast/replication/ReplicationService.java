@@ -216,7 +216,7 @@ public final class ReplicationService implements AutoCloseable {
         }
         if (received instanceof Received.Message message && message.body() instanceof GuestOrder order
                 && order.node().equals(node) && order.incarnation().equals(incarnation)) {
-            carryOut(order);
+            carryOut(order, message.origin().offset());
         }
     }
 
@@ -286,7 +286,7 @@ public final class ReplicationService implements AutoCloseable {
         }
     }
 
-    private void carryOut(GuestOrder order) {
+    private void carryOut(GuestOrder order, long offset) {
         switch (order) {
             case StartGuest start -> {
                 heard.put(start.guest(), start);
@@ -301,7 +301,7 @@ public final class ReplicationService implements AutoCloseable {
                 inTurn(hold, () -> hold(hold));
             }
             case DeleteVolume delete -> inTurn(delete, () -> delete(delete, null));
-            case DropAside drop -> inTurn(drop, () -> reports.file(orders.dropAside(drop)));
+            case DropAside drop -> inTurn(drop, () -> reports.file(orders.dropAside(drop, offset)));
             default -> { }
         }
     }

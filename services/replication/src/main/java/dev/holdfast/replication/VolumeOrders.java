@@ -14,6 +14,7 @@ import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.replication.mirror.Mirrors;
 import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.promotion.BranchDeletion;
 import dev.holdfast.storage.promotion.Discard;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.promotion.MirrorPromotion;
@@ -101,10 +102,10 @@ final class VolumeOrders {
         };
     }
 
-    /** DropAsideDone or DropAsideFailed. */
-    ReplicaReport dropAside(DropAside order) {
+    /** DropAsideDone or DropAsideFailed, for the order at that offset. */
+    ReplicaReport dropAside(DropAside order, long offset) {
         try {
-            driver.deleteAside(order.storageName(), order.aside());
+            new BranchDeletion(driver, floors).run(order.storageName(), order.aside(), offset, incarnation);
             return new ReplicaReport.DropAsideDone(order.guest(), node, incarnation, order.aside());
         } catch (IOException | IllegalArgumentException failed) {
             return new ReplicaReport.DropAsideFailed(

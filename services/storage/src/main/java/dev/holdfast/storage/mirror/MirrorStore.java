@@ -24,6 +24,8 @@ public record MirrorStore(VolumeDriver driver, String volume) {
     /** Beside the volumes; no guest can have that name. */
     public static final String FOLDER = ".mirror";
 
+    private static final String MIGRATION = "migration";
+    private static final String REPLAYED = "replayed";
     private static final Pattern LOG = Pattern.compile("(\\d{1,18})-(\\d{1,18})");
 
     public boolean exists() {
@@ -57,6 +59,7 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         // A snapshot whose cut never came is newer than every acknowledged write.
         if (promoted.epoch() == mirror.epoch()
                 && promoted.sequence() <= WriteLog.segments(log).last()) {
+            note(REPLAYED, epoch);
             try (VolumeWriter writer = new VolumeWriter(driver.livePath(volume))) {
                 reader(mirror.generation(), promoted).replay(writer);
                 writer.sync();
@@ -133,15 +136,35 @@ public record MirrorStore(VolumeDriver driver, String volume) {
 
     /** The live volume takes part in the live migration of that epoch. */
     public void noteMigration(long epoch) throws IOException {
-        driver.prepareMirrors();
-        Durable.replace(
-                Durable.createDirectory(folder()).resolve("migration"),
-                ByteBuffer.allocate(Long.BYTES).putLong(epoch).array());
+        note(MIGRATION, epoch);
     }
 
     /** The epoch of the last one; 0 for none. */
     public long lastMigration() throws IOException {
-        Path note = folder().resolve("migration");
+        return noted(MIGRATION);
+    }
+
+    /** Whether the volume that the promotion of that epoch made holds more than its snapshot. This outlasts the log. */
+    public boolean addedWrites(long epoch) throws IOException {
+        return noted(REPLAYED) == epoch;
+    }
+
+    /** The volume to which a log was added is not live any more. */
+    public void forgetAddedWrites() throws IOException {
+        if (Files.deleteIfExists(folder().resolve(REPLAYED))) {
+            Durable.sync(folder());
+        }
+    }
+
+    private void note(String name, long epoch) throws IOException {
+        driver.prepareMirrors();
+        Durable.replace(
+                Durable.createDirectory(folder()).resolve(name),
+                ByteBuffer.allocate(Long.BYTES).putLong(epoch).array());
+    }
+
+    private long noted(String name) throws IOException {
+        Path note = folder().resolve(name);
         return note.toFile().length() == Long.BYTES
                 ? ByteBuffer.wrap(Files.readAllBytes(note)).getLong()
                 : 0;

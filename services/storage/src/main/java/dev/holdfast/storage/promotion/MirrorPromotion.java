@@ -1,7 +1,6 @@
 package dev.holdfast.storage.promotion;
 
 import dev.holdfast.core.mirror.Mirror;
-import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.storage.mirror.Change;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.volume.Failure;
@@ -30,16 +29,17 @@ public record MirrorPromotion(MirrorStore store, VolumeGate gate) {
     }
 
     private Promotion.Outcome promote(Promotion.Command command, Mirror mirror) throws IOException {
+        Promotion promotion = new Promotion(store.driver(), gate);
         // Otherwise the order is read again, and a machine may have written to the volume.
-        boolean isFirst = store.driver()
-                .origin(store.volume())
-                .filter(made -> made.epoch() >= command.epoch())
-                .isEmpty();
+        boolean isFirst = !promotion.wasDone(command)
+                && store.driver()
+                        .origin(store.volume())
+                        .filter(made -> made.epoch() >= command.epoch())
+                        .isEmpty();
         if (isFirst && store.lastMigration() >= mirror.epoch() && store.lastMigration() < command.epoch()) {
-            new Discard(store, gate)
-                    .run(new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.PROMOTE, command.incarnation()));
+            new Discard(store, gate).run(command.floor());
         }
-        Promotion.Outcome outcome = new Promotion(store.driver(), gate).run(command);
+        Promotion.Outcome outcome = promotion.run(command);
         if (outcome instanceof Promotion.Outcome.Promoted promoted) {
             try {
                 store.complete(mirror, promoted.snapshot().snapshot(), command.epoch());

@@ -25,6 +25,7 @@ import java.util.Optional;
  *   <li>choose the newest complete snapshot
  *   <li>set an existing live aside
  *   <li>make live from the snapshot, which stays as the base for the way back
+ *   <li>note that it is done: a rollback or restore may replace that volume, and the command may be read again after it
  * </ol>
  */
 public final class Promotion {
@@ -42,7 +43,12 @@ public final class Promotion {
      * @param incarnation the life of this node the command is for
      * @param minimum the snapshot to promote must be at least as new as this; empty for any
      */
-    public record Command(String guest, long epoch, Incarnation incarnation, Optional<Snapshot> minimum) {}
+    public record Command(String guest, long epoch, Incarnation incarnation, Optional<Snapshot> minimum) {
+
+        ReplicaFloor floor() {
+            return new ReplicaFloor(epoch, ReplicaFloor.Purpose.PROMOTE, incarnation);
+        }
+    }
 
     public sealed interface Outcome {
 
@@ -68,9 +74,7 @@ public final class Promotion {
     }
 
     private Outcome steps(Command command) throws IOException {
-        ReplicaFloor asked =
-                new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.PROMOTE, command.incarnation());
-        Optional<VolumeRefusal> refusal = gate.pass(command.guest(), asked);
+        Optional<VolumeRefusal> refusal = gate.pass(command.guest(), command.floor());
         if (refusal.isPresent()) {
             return new Outcome.Refused(refusal.get());
         }
@@ -78,7 +82,13 @@ public final class Promotion {
                 .filter(made -> made.epoch() == command.epoch())
                 .filter(made -> made.incarnation().equals(command.incarnation()));
         if (done.isPresent()) {
+            noteDone(command);
             return again(command, done.get());
+        }
+        if (wasDone(command)) {
+            return refused(
+                    Reason.EPOCH_NOT_HIGHER,
+                    "epoch " + command.epoch() + " was promoted here before, and that volume was replaced since");
         }
         Optional<StoredSnapshot> newest = driver.newest(command.guest());
         if (newest.isEmpty()) {
@@ -112,7 +122,18 @@ public final class Promotion {
         driver.prepare(command.guest(), snapshot.id());
         Optional<Aside> aside = setAside(command, snapshot);
         driver.promote(command.guest(), new LiveOrigin(command.epoch(), command.incarnation(), snapshot.id()));
+        noteDone(command);
         return new Outcome.Promoted(command.epoch(), snapshot, aside);
+    }
+
+    /** Before the report, so before any guest can write to the volume. */
+    private void noteDone(Command command) throws IOException {
+        gate.floors.ofPromotions().replace(command.guest(), command.floor());
+    }
+
+    /** Whether this command has made a live volume, whatever became of that. */
+    boolean wasDone(Command command) throws IOException {
+        return gate.floors.ofPromotions().floor(command.guest()).equals(Optional.of(command.floor()));
     }
 
     private Optional<Aside> setAside(Command command, StoredSnapshot snapshot) throws IOException {

@@ -37,6 +37,20 @@ public final class ReplicaFloors {
         return open(folder.resolve(".deleted"));
     }
 
+    /** Per volume the last promotion that has made a live volume. */
+    ReplicaFloors ofPromotions() throws IOException {
+        return open(folder.resolve(".promoted"));
+    }
+
+    /** Per volume the last order to delete a branch that was begun, with its offset in the place of an epoch. */
+    ReplicaFloors ofBranchDeletions() throws IOException {
+        return open(folder.resolve(".dropped"));
+    }
+
+    synchronized void replace(String guest, ReplicaFloor floor) throws IOException {
+        Durable.replace(folder.resolve(guest), encode(floor).getBytes(StandardCharsets.UTF_8));
+    }
+
     public synchronized Optional<ReplicaFloor> floor(String guest) throws IOException {
         VolumeName.require("guest", guest);
         Path file = folder.resolve(guest);
@@ -61,7 +75,7 @@ public final class ReplicaFloors {
             return present;
         }
         if (VolumeRule.raised(present.orElse(null), asked).equals(asked)) {
-            Durable.replace(folder.resolve(guest), encode(asked).getBytes(StandardCharsets.UTF_8));
+            replace(guest, asked);
         }
         return Optional.empty();
     }

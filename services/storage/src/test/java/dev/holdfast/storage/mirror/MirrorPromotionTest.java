@@ -7,9 +7,12 @@ import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.promotion.MirrorPromotion;
 import dev.holdfast.storage.promotion.Promotion;
+import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.promotion.VolumeGate;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,11 +74,47 @@ class MirrorPromotionTest {
     }
 
     @Test
+    void anOrderThatIsReadAgainKeepsAVolumeThatWasRestoredSince() throws IOException {
+        store.noteMigration(2);
+        promote(5, replica);
+        node.driver.discardLive(Store.GUEST);
+        node.driver.create(Store.GUEST);
+        Path disk = Files.writeString(node.live().resolve("disk"), "restored");
+
+        assertThat(promote(5, replica)).asString().contains("was replaced since");
+
+        assertThat(disk).hasContent("restored");
+    }
+
+    @Test
+    void aRollbackToTheSnapshotOfAPromotedMirrorUndoesWhatItsLogAdded() throws IOException {
+        try (WriteLog log = store.begin(1, 6)) {
+            log.append(new Change().set(Change.Kind.CUT, 1));
+            log.append(new Change()
+                    .set(Change.Kind.WRITE, "disk", 0, 3, new DataInputStream(new ByteArrayInputStream(new byte[] {
+                        'n', 'e', 'w'
+                    }))));
+        }
+        promote(6, replica);
+        Path disk = node.live().resolve("disk");
+        assertThat(disk).hasContent("new");
+        store.deleteBelow(3);
+        Rollback rollback = new Rollback(node.driver, Store.GUEST);
+
+        rollback.to(new LiveOrigin(3, Store.LIFE, replica.id()), 2);
+        rollback.to(new LiveOrigin(4, Store.LIFE, replica.id()), 2);
+
+        assertThat(disk).hasContent("old");
+        assertThat(node.driver.asides(Store.GUEST)).hasSize(1);
+        assertThat(node.guestFolder().resolve("aside/before-rollback/disk")).hasContent("new");
+    }
+
+    @Test
     void withoutItsLogOrItsReplicaAMirrorIsUnusableAndLeavesNoVolume() throws IOException {
-        assertThat(promote(6, replica)).asString().contains(Mirror.UNUSABLE);
         assertThat(promote(5, new Snapshot("later", 1, 2, Duration.ZERO, "a", Store.LIFE)))
                 .asString()
                 .contains(Mirror.UNUSABLE);
+        assertThat(promote(6, replica)).asString().contains(Mirror.UNUSABLE);
         assertThat(node.driver.hasLive(Store.GUEST)).isFalse();
     }
 

@@ -10,6 +10,7 @@ import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.promotion.BranchDeletion;
 import dev.holdfast.storage.promotion.Erasure;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Promotion;
@@ -126,6 +127,38 @@ public abstract class VolumeContract {
         owner.driver.deleteAside(Store.GUEST, "before-rollback");
         new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(5, Store.LIFE, later), 4);
         assertThat(owner.live().resolve("chart")).as("forward again").hasContent("broken");
+    }
+
+    @Test
+    void aPromotionThatIsReadAgainAfterARollbackKeepsWhatWasWrittenSince() throws Exception {
+        write(owner, "file", 1000);
+        String named = owner.snapshot(1, 1).id();
+        target.receiveWhole(owner.stream(Optional.empty(), named));
+        target.promote(2);
+        new Rollback(target.driver, Store.GUEST).to(new LiveOrigin(3, Store.LIFE, named), 2);
+        Path marker = Files.writeString(target.live().resolve("marker"), "after the rollback");
+
+        assertThat(target.promote(2)).asString().contains("was replaced since");
+
+        assertThat(marker).hasContent("after the rollback");
+        assertThat(target.promote(4)).isInstanceOf(Promotion.Outcome.Promoted.class);
+    }
+
+    @Test
+    void anOrderToDeleteABranchThatIsReadAgainKeepsALaterBranchOfThatName() throws Exception {
+        write(owner, "file", 1000);
+        String named = owner.snapshot(1, 1).id();
+        BranchDeletion deletion = new BranchDeletion(owner.driver, owner.floors);
+        new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(2, Store.LIFE, named), 1);
+        deletion.run(Store.GUEST, "before-rollback", 7, Store.LIFE);
+        deletion.run(Store.GUEST, "before-rollback", 7, Store.LIFE);
+        new Rollback(owner.driver, Store.GUEST).to(new LiveOrigin(3, Store.LIFE, named), 2);
+
+        assertThatThrownBy(() -> deletion.run(Store.GUEST, "before-rollback", 7, Store.LIFE)).hasMessageContaining("may be a later one");
+
+        assertThat(owner.driver.asides(Store.GUEST)).extracting(Aside::name).containsExactly("before-rollback");
+        deletion.run(Store.GUEST, "before-rollback", 8, Store.LIFE);
+        assertThat(owner.driver.asides(Store.GUEST)).isEmpty();
     }
 
     @Test
