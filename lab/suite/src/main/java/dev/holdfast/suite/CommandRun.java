@@ -45,7 +45,8 @@ final class CommandRun {
         long begun = System.nanoTime();
         boolean ended;
         Process process;
-        try (ProcessTree tree = new ProcessTree()) {
+        Runnable interrupted = () -> progress.accept("Interrupted: " + unit.name() + " is ended, and gets no result");
+        try (ProcessTree tree = new ProcessTree(interrupted)) {
             process = tree.start(builder);
             ended = await(process, unit, begun, progress);
         }

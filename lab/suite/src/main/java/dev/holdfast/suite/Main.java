@@ -44,7 +44,6 @@ public final class Main {
             out.accept("suite: " + wrong.getMessage());
             return 2;
         } catch (ProcessTree.Interrupted interrupted) {
-            out.accept("suite: interrupted. The results so far are in " + ResultFile.PATH);
             return 1;
         }
     }

@@ -26,7 +26,14 @@ final class ProcessTree implements AutoCloseable {
     /** In the name, not the value: a unit may run a suite of its own. */
     private final String mark = "SUITE_RUN_" + UUID.randomUUID().toString().replace("-", "");
 
-    private final Thread onInterruption = new Thread(this::endAll);
+    private final Thread onInterruption;
+
+    ProcessTree(Runnable whenInterrupted) {
+        onInterruption = new Thread(() -> {
+            whenInterrupted.run();
+            endAll();
+        });
+    }
 
     Process start(ProcessBuilder builder) throws IOException {
         builder.environment().put(mark, "1");
