@@ -13,6 +13,7 @@ import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
+import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.Failure;
@@ -417,7 +418,8 @@ public final class DirectoryDriver implements VolumeDriver {
         return withLive(guest, _ -> {
             boolean found = Erasure.deleteFolder(volume(guest).layout.folder());
             volumes.remove(guest);
-            return found;
+            boolean staged = new Replacement(folder, Optional.empty(), guest).erase();
+            return found || staged;
         });
     }
 

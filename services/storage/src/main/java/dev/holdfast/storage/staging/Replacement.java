@@ -64,6 +64,14 @@ public final class Replacement {
         }
     }
 
+    /** Deletes whatever was staged for the guest, and says whether anything was. */
+    public boolean erase() throws IOException {
+        boolean found = staged.stage() != StagedVolume.Stage.NOTHING;
+        withdraw();
+        staged.discard();
+        return found;
+    }
+
     /**
      * Does what was ordered, if anything. It can run again after a cut at any step. The guest must not run.
      *

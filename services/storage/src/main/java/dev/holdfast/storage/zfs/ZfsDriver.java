@@ -2,6 +2,7 @@ package dev.holdfast.storage.zfs;
 
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
+import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.Failure;
@@ -392,7 +393,8 @@ public final class ZfsDriver implements VolumeDriver {
         return withDatasets(guest, datasets -> {
             boolean found = new ZfsDeletion(datasets, root).run(readers);
             Erasure.deleteFolder(datasets.livePath().getParent());
-            return found;
+            boolean staged = new Replacement(config.mounts(), Optional.of(config.dataset()), guest).erase();
+            return found || staged;
         });
     }
 

@@ -17,6 +17,7 @@ import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.promotion.Supersession;
 import dev.holdfast.storage.promotion.VolumeGate;
+import dev.holdfast.storage.staging.StagedVolume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,9 @@ public abstract class VolumeContract {
 
     /** Opens the storage of a node; again with the same name, as after a restart. */
     protected abstract Store open(String node) throws IOException;
+
+    /** What an import or a restore has brought to that node. */
+    protected abstract StagedVolume staged(String node, String guest) throws IOException;
 
     @BeforeEach
     void anOwnerWithAnEmptyVolumeAndATarget() throws IOException {
@@ -231,6 +235,20 @@ public abstract class VolumeContract {
         owner.driver.create(Store.GUEST);
         assertThat(erasure(owner, Optional.empty()).run(Store.GUEST, 3, Store.LIFE)).as("the order is read again").isFalse();
         assertThat(owner.driver.hasLive(Store.GUEST)).isTrue();
+    }
+
+    @Test
+    void aDeletionAlsoTakesWhatARestoreHasStagedForThatGuestAlone() throws Exception {
+        for (String guest : List.of(Store.GUEST, "other")) {
+            StagedVolume staged = staged("b", guest);
+            Files.writeString(staged.open().resolve("patients"), "restored, and never started");
+            staged.complete();
+        }
+
+        assertThat(erasure(target, Optional.empty()).run(Store.GUEST, 3, Store.LIFE)).isTrue();
+
+        assertThat(staged("b", Store.GUEST).stage()).isEqualTo(StagedVolume.Stage.NOTHING);
+        assertThat(staged("b", "other").stage()).isEqualTo(StagedVolume.Stage.WHOLE);
     }
 
     private static Erasure erasure(Store store, Optional<String> user) {

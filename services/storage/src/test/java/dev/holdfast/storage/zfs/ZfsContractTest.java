@@ -1,8 +1,10 @@
 package dev.holdfast.storage.zfs;
 
 import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.storage.volume.VolumeContract;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
@@ -18,6 +20,11 @@ class ZfsContractTest extends VolumeContract {
             pools = Pools.orSkip();
         }
         return pools.open(node);
+    }
+
+    @Override
+    protected StagedVolume staged(String node, String guest) throws IOException {
+        return StagedVolume.of(pools.mounts(node), Optional.of(pools.pool(node) + "/volumes"), guest);
     }
 
     @AfterEach
