@@ -2,6 +2,7 @@ package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.placement.Affinity;
 import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.HostFacts;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Planned work that is under way, batteries, and rules that are broken. One that fails is also an alert. */
 final class PlanFindings {
@@ -65,9 +67,22 @@ final class PlanFindings {
         return ofCluster(
                 left.plus(OVERDUE).isNegative(),
                 "DISARMED by " + disarming.who() + " (" + disarming.why() + "): no guest fails over or is restarted"
-                        + (awaited.isEmpty() ? "" : "; NOT YET on " + awaited + ", whose guests end if it is cut off"),
+                        + (awaited.isEmpty() ? "" : "; NOT YET on " + awaited + ", whose guests end if it is cut off")
+                        + stillOnTheNetwork(state),
                 "run 'arm' when the work is done; it arms itself "
                         + (left.isPositive() ? "in " + ClusterHealth.rounded(left) : "when no node is silent"));
+    }
+
+    /** A switchover, a drain or a low UPS may begin a live migration long after 'disarm' has answered. */
+    private static String stillOnTheNetwork(ClusterState state) {
+        String guests = state.guests().values().stream()
+                .filter(Disarming::needsTheNetwork)
+                .map(GuestState::name)
+                .collect(Collectors.joining(", "));
+        return guests.isEmpty() || !state.hasRules(RulesVersion.V4)
+                ? ""
+                : "; do NOT pull cables now: the writes of " + guests
+                        + " would wait, during a live migration or a mirror";
     }
 
     private static Optional<Finding> ofHost(String node, HostFacts facts) {

@@ -2,6 +2,7 @@ package dev.holdfast.core.plan;
 
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,14 @@ public record Disarming(String who, String why, Duration until) {
         }
         Duration left = margin.minus(LEASE).plus(settings.timing().lease());
         return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /** Whether the machine's writes would wait for the log if cables were pulled (M2). A live migration begins with a mirror. */
+    public static boolean needsTheNetwork(GuestState guest) {
+        return guest.openMigration().isPresent()
+                || !guest.runners().isEmpty()
+                        && guest.mirror() != null
+                        && guest.mirror().takesWrites();
     }
 
     /** Rule D4: the nodes that may run guests, and have not shown that they keep to the settings in force. */

@@ -135,12 +135,7 @@ public record PlannedWork(OperationContext context) {
     }
 
     private static Optional<String> mirrored(ClusterState state) {
-        return Optional.of(names(
-                        state,
-                        guest -> Corrections.isUnderWay(guest)
-                                || !guest.runners().isEmpty()
-                                        && guest.mirror() != null
-                                        && guest.mirror().takesWrites()))
+        return Optional.of(names(state, guest -> Corrections.isUnderWay(guest) || Disarming.needsTheNetwork(guest)))
                 .filter(names -> !names.isEmpty())
                 .map(names -> "waiting for the mirror or the move of " + names + " to end");
     }

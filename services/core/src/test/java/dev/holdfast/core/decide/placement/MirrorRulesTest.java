@@ -11,8 +11,10 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.node.Runner;
@@ -192,6 +194,26 @@ class MirrorRulesTest {
 
         assertThat(cluster.db().runners()).containsExactly(first, target);
         assertThat(cluster.db().migration().failure()).isNull();
+    }
+
+    @Test
+    void aDisarmedClusterSaysThatCablesMustStayWhileAMachineMigrates() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new OperatorCommand.Disarm(Duration.ofHours(1)));
+        assertThat(findings()).contains("DISARMED", "do NOT pull cables now: the writes of db");
+        say(first, duty.ended("the cluster is disarmed", Duration.ZERO));
+        assertThat(findings()).contains("DISARMED").doesNotContain("do NOT pull");
+
+        cluster.ask(new OperatorCommand.Switchover("db", "b"));
+
+        assertThat(cluster.db().openMigration()).isPresent();
+        assertThat(findings()).contains("do NOT pull cables now: the writes of db");
+    }
+
+    private String findings() {
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
+                .findings()
+                .toString();
     }
 
     private Runner prepare(OperatorCommand.Request request) {
