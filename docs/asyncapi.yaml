@@ -155,6 +155,8 @@ channels:
         $ref: '#/components/messages/guest.reports.ActionPerformed'
       HostReport:
         $ref: '#/components/messages/guest.reports.HostReport'
+      VolumeChecked:
+        $ref: '#/components/messages/guest.reports.VolumeChecked'
     bindings:
       kafka:
         topic: guest.reports
@@ -465,6 +467,7 @@ operations:
       - $ref: '#/channels/guest.reports/messages/ReadinessReport'
       - $ref: '#/channels/guest.reports/messages/ActionPerformed'
       - $ref: '#/channels/guest.reports/messages/HostReport'
+      - $ref: '#/channels/guest.reports/messages/VolumeChecked'
   sendFenceCommands:
     action: send
     channel:
@@ -993,6 +996,28 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.HostReport
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.VolumeChecked:
+      name: VolumeChecked
+      title: VolumeChecked
+      summary: A guest's live volume on this node has failed under its run, or is there and sound although the log says otherwise.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.VolumeChecked
       payload:
         $ref: '#/components/schemas/guest.reports-value'
       bindings:
@@ -4953,8 +4978,8 @@ components:
     guest.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
-      x-version: 3
-      x-derived-id: 1769322162
+      x-version: 4
+      x-derived-id: 2134408849
       schema:
         type: record
         name: GuestReportsValue
@@ -5290,6 +5315,32 @@ components:
                       - 'null'
                       - string
                     doc: 'Why that failed. Null: it did not.'
+                    default: null
+              - type: record
+                name: VolumeChecked
+                doc: A guest's live volume on this node has failed under its run, or is there and sound although the log says
+                  otherwise.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest.
+                  - name: epoch
+                    type: long
+                    doc: The epoch of the run that uses it; 0 for none.
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: atNs
+                    type: long
+                    doc: Reading of the node's witness clock, in nanoseconds since its boot.
+                  - name: damage
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'What is wrong, with the path, for people. Null: nothing.'
                     default: null
             doc: 'What is said: one of the records this topic carries.'
     fence.commands-value:
@@ -6616,7 +6667,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 2114824244
+      x-derived-id: 1623348452
       schema:
         type: record
         name: ClusterEventsValue
@@ -10843,13 +10894,69 @@ components:
                           - name: who
                             type: string
                             doc: Who asked for it.
+                      - type: record
+                        name: VolumeDamaged
+                        doc: A guest's live volume on that node is missing, unreadable, read-only or full.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: reason
+                            type: string
+                            doc: What the node found, for people.
+                      - type: record
+                        name: VolumeReturned
+                        doc: That node has a live volume of the guest again. It is started if it is still the newest, and
+                          otherwise set aside.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                      - type: record
+                        name: VolumeReinstated
+                        doc: The volume that a machine's previous run left on that node counts as the newest again.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: epoch
+                            type: long
+                            doc: A new epoch, so that the next snapshot there is newer than any of the run that is given up.
+                          - name: dataLossNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: 'How long the run that is given up may have written, in nanoseconds. Null: unknown.'
+                            default: null
+                      - type: record
+                        name: PreviousCopyDropped
+                        doc: The mirror of a machine's previous run on that node cannot be promoted.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: reason
+                            type: string
+                            doc: Why not, for people.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1582231232
+      x-derived-id: 1784488822
       schema:
         type: record
         name: ClusterStateValue
@@ -14564,7 +14671,8 @@ components:
                     type:
                       type: map
                       values: long
-                    doc: Per node the epoch of the live migration that left a volume there with no data of its own.
+                    doc: Per node the epoch of the live migration or mirrored run that left a volume there with no data of
+                      its own.
                     default: {}
                   - name: plan
                     type:
@@ -14609,12 +14717,65 @@ components:
                             doc: Whether it has failed its probe while the cluster was disarmed.
                     doc: 'What order, load and planned work know of it. Null: nothing.'
                     default: null
+                  - name: volumes
+                    type:
+                      - 'null'
+                      - type: record
+                        name: VolumeStatus
+                        doc: Which of a guest's volumes can be trusted.
+                        fields:
+                          - name: damaged
+                            type:
+                              type: map
+                              values: string
+                            doc: By node, why the live volume there cannot be used.
+                          - name: previous
+                            type:
+                              - 'null'
+                              - type: record
+                                name: PreviousCopy
+                                doc: The second copy of a mirrored run that has ended. It counts until a later run has a copy
+                                  of its own.
+                                fields:
+                                  - name: node
+                                    type: string
+                                    doc: The node that holds it.
+                                  - name: epoch
+                                    type: long
+                                    doc: The epoch of the run that it completes.
+                                  - name: mirror
+                                    type:
+                                      - 'null'
+                                      - Mirror
+                                    doc: 'That run''s mirror. Null: the next run began on the mirror, and this is the live
+                                      volume that it left behind.'
+                                    default: null
+                                  - name: next
+                                    type: Runner
+                                    doc: The run that followed.
+                                  - name: nextSinceNs
+                                    type: long
+                                    doc: The clock of that run's node at its last heartbeat before the start, in nanoseconds
+                                      since its boot.
+                                  - name: chosenAfter
+                                    type: long
+                                    doc: The epoch of the last writer whose loss was accepted for promoting this; 0 for none.
+                            doc: 'The second copy of its previous mirrored run. Null: none.'
+                            default: null
+                          - name: crashed
+                            type: boolean
+                            doc: Whether its last run ended without an orderly stop.
+                          - name: mirrorTried
+                            type: boolean
+                            doc: Whether its mirror was to be promoted since its last run.
+                    doc: 'Which of its volumes can be trusted. Null: all.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 2068395961
+      x-derived-id: 2126706790
       schema:
         type: record
         name: AuditJournalValue
@@ -18943,6 +19104,63 @@ components:
                                 - name: who
                                   type: string
                                   doc: Who asked for it.
+                            - type: record
+                              name: VolumeDamaged
+                              doc: A guest's live volume on that node is missing, unreadable, read-only or full.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: reason
+                                  type: string
+                                  doc: What the node found, for people.
+                            - type: record
+                              name: VolumeReturned
+                              doc: That node has a live volume of the guest again. It is started if it is still the newest,
+                                and otherwise set aside.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                            - type: record
+                              name: VolumeReinstated
+                              doc: The volume that a machine's previous run left on that node counts as the newest again.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: epoch
+                                  type: long
+                                  doc: A new epoch, so that the next snapshot there is newer than any of the run that is given
+                                    up.
+                                - name: dataLossNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: 'How long the run that is given up may have written, in nanoseconds. Null: unknown.'
+                                  default: null
+                            - type: record
+                              name: PreviousCopyDropped
+                              doc: The mirror of a machine's previous run on that node cannot be promoted.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: reason
+                                  type: string
+                                  doc: Why not, for people.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

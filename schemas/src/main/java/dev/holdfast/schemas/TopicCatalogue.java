@@ -84,7 +84,7 @@ public final class TopicCatalogue {
             false,
             false,
             List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport",
-                    "ActionPerformed", "HostReport"),
+                    "ActionPerformed", "HostReport", "VolumeChecked"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

@@ -119,6 +119,16 @@ public final class GuestDuty {
         return failed(order, true, true, reason);
     }
 
+    /** It was about to be started, and its volume is damaged. */
+    public GuestReport damaged(StartGuest order, String damage) {
+        return notStarted(order, true, GuestReport.StartFailed.DAMAGED_VOLUME + damage);
+    }
+
+    /** What a look at the live volume has found; {@code damage} is null if it is sound. */
+    public GuestReport volumeChecked(String damage) {
+        return new GuestReport.VolumeChecked(guest, present == null ? 0 : present.epoch(), node, incarnation, clock.get(), damage);
+    }
+
     private GuestReport failed(StartGuest order, boolean refused, boolean noVolume, String reason) {
         over = Math.max(over, order.epoch());
         return new GuestReport.StartFailed(

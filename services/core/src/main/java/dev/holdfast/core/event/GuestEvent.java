@@ -17,7 +17,7 @@ import java.util.List;
 
 /** A decision about a guest. */
 public sealed interface GuestEvent extends Event
-        permits GuestEvent.GuestOrder, GuestEvent.GuestDeclared, GuestEvent.DataTakenOver, GuestEvent.GuestRemoving,
+        permits VolumeEvent, GuestEvent.GuestOrder, GuestEvent.GuestDeclared, GuestEvent.DataTakenOver, GuestEvent.GuestRemoving,
                 GuestEvent.GuestRemoved, GuestEvent.GuestRequested, GuestEvent.MoveBegun, GuestEvent.MoveEnded,
                 GuestEvent.GuestWaiting, GuestEvent.ReplicationPaused, GuestEvent.ReplicationResumed,
                 GuestEvent.FinalSnapshotKnown, GuestEvent.PromotionCompleted, GuestEvent.AttemptVoid, GuestEvent.StartConfirmed,

@@ -3,6 +3,7 @@ package dev.holdfast.core.fold;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -23,14 +24,19 @@ final class GenerationFold {
 
     static void apply(ClusterState state, GuestEdit edit, GuestEvent event) {
         // Already at the order: its node may carry it out and never say so.
-        boolean goesBack =
-                event instanceof GuestEvent.PromoteReplica order && edit.finalSnapshot == null && order.mirror() == null
-                        || event instanceof GuestEvent.PromotionCompleted done
-                                && !isFinal(edit, done.snapshot())
-                                && !state.guests().get(edit.name).isMirroredOn(done.node());
+        boolean goesBack = event instanceof GuestEvent.PromoteReplica order
+                        && edit.finalSnapshot == null
+                        && !isComplete(edit, order.mirror())
+                || event instanceof GuestEvent.PromotionCompleted done
+                        && !isFinal(edit, done.snapshot())
+                        && !state.guests().get(edit.name).isMirroredOn(done.node());
         if (goesBack) {
             renew(state, edit);
         }
+    }
+
+    private static boolean isComplete(GuestEdit edit, Mirror mirror) {
+        return mirror != null && mirror.epoch() == edit.lastWriter.epoch();
     }
 
     private static boolean isFinal(GuestEdit edit, Snapshot snapshot) {

@@ -17,6 +17,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.Supervision;
+import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ public final class GuestEdit {
     Migration migration;
     Map<String, Long> surplus;
     GuestPlan plan;
+    VolumeStatus volumes;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -89,6 +91,7 @@ public final class GuestEdit {
         migration = from.migration();
         surplus = from.surplus();
         plan = from.plan();
+        volumes = from.volumes();
     }
 
     public GuestState done() {
@@ -96,6 +99,6 @@ public final class GuestEdit {
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
                 replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
-                generationId, snapshots, mirror, migration, surplus, plan);
+                generationId, snapshots, mirror, migration, surplus, plan, volumes);
     }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.event.SupervisionEvent;
+import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.node.Runner;
@@ -56,6 +57,7 @@ final class GuestFold {
         GenerationFold.apply(state, edit, event);
         SnapshotFold.apply(state, edit, event);
         PlanFold.apply(state, edit, event);
+        VolumeFold.apply(state, edit, event);
         ClusterState next = change(state, edit, event);
         return next.withGuest(edit.done());
     }
@@ -93,6 +95,9 @@ final class GuestFold {
             }
             case MirrorEvent e -> {
                 return MirrorFold.apply(state, edit, e);
+            }
+            case VolumeEvent e -> {
+                return VolumeFold.change(state, edit, e, out);
             }
             case GuestEvent.GuestRequested e -> request(edit, e.state());
             case GuestEvent.MoveBegun e -> {
@@ -261,6 +266,7 @@ final class GuestFold {
             edit.asideAsked = Sorted.without(edit.asideAsked, node);
             edit.replication = edit.replication.withoutNode(node);
             SnapshotFold.withoutNode(edit, node);
+            VolumeFold.withoutNode(edit, node);
             if (guest.mirror() != null && node.equals(guest.mirror().node())) {
                 MirrorFold.distrust(edit, "its disk is gone");
             }

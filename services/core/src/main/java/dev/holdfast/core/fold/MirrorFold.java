@@ -71,6 +71,7 @@ final class MirrorFold {
     static void doubt(GuestEdit edit) {
         distrust(edit, "the log is in doubt");
         edit.surplus = Map.of();
+        edit.volumes = edit.volumes.withPrevious(null);
         if (edit.migration != null) {
             edit.migration = edit.migration.inDoubt();
         }

@@ -50,6 +50,7 @@ public final class GuestFindings {
         service(guest, findings);
         findings.addAll(SupervisionFindings.of(facts.state(), guest));
         links(guest, findings);
+        damage(guest, findings);
         copies(guest, findings);
         findings.addAll(BackupFindings.of(facts.state(), guest));
         return findings;
@@ -164,6 +165,21 @@ public final class GuestFindings {
             case GuestPhase.Handing handing -> "is moving from " + handing.source() + " to " + handing.target();
             case GuestPhase.Errored errored -> "is in error: " + errored.reason();
         };
+    }
+
+    private static void damage(GuestState guest, List<Finding> findings) {
+        for (String node : guest.volumes().damaged().keySet()) {
+            findings.add(guest.hasNewestVolumeOn(node)
+                    ? Finding.failure(Area.COPIES, guest.name(), damage(guest, node),
+                            "check the disk of " + node + "; the guest goes on there if the volume returns before a copy is promoted")
+                    : Finding.warning(Area.COPIES, guest.name(), damage(guest, node),
+                            "check the disk of " + node + "; what the volume holds becomes a branch once it can be read"));
+        }
+    }
+
+    /** What is wrong with its volume on that node. */
+    public static String damage(GuestState guest, String node) {
+        return "The volume of guest " + guest.name() + " on node " + node + " is damaged: " + guest.volumes().damaged().get(node);
     }
 
     /** By the freshest copy and by each: one that is late makes the next failover of two lose more. */

@@ -84,6 +84,9 @@ public sealed interface GuestReport extends Message {
 
         public static final String OLDER_VOLUME = "older volume: ";
 
+        /** How the reason begins if the volume is missing, unreadable, read-only or full, or lacks what the guest had. */
+        public static final String DAMAGED_VOLUME = "damaged volume: ";
+
         /** One that says nothing of what the node lacks. */
         public StartFailed(
                 String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean refused,
@@ -99,6 +102,14 @@ public sealed interface GuestReport extends Message {
         /** Whether the node's disk has gone back: a copy elsewhere is newer than the volume that the guest left there. */
         public boolean isOfOlderVolume() {
             return refused && reason.startsWith(OLDER_VOLUME);
+        }
+
+        /** What is wrong with the guest's volume there; null if the start failed for another reason. */
+        public String damage() {
+            if (refused && reason.startsWith(DAMAGED_VOLUME)) {
+                return reason.substring(DAMAGED_VOLUME.length());
+            }
+            return noVolume ? reason : null;
         }
 
         @Override
@@ -146,6 +157,20 @@ public sealed interface GuestReport extends Message {
         @Override
         public String summary() {
             return guest + " lives on " + node + " without answering its probe: " + detail;
+        }
+    }
+
+    /**
+     * The guest's live volume on this node has failed under its run, or is there and sound although the log says otherwise.
+     *
+     * @param epoch of the run that uses it; 0 for none
+     * @param damage what is wrong, with the path; null if nothing is
+     */
+    record VolumeChecked(String guest, long epoch, String node, Incarnation incarnation, Duration at, String damage)
+            implements GuestReport {
+        @Override
+        public String summary() {
+            return guest + ": its volume on " + node + (damage == null ? " is there" : " is damaged: " + damage);
         }
     }
 

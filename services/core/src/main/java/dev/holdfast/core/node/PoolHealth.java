@@ -44,6 +44,11 @@ public record PoolHealth(
         detail = detail.length() <= LONGEST_DETAIL ? detail : detail.substring(0, LONGEST_DETAIL) + "…";
     }
 
+    /** Whether it is the file system of a folder, named by its path. The name of a ZFS pool begins with a letter. */
+    public boolean isFolder() {
+        return pool.startsWith("/");
+    }
+
     /** How much of it is taken, in whole percent, rounded down; 0 if its size is not known. */
     public int usedPercent() {
         return sizeBytes == 0 ? 0 : (int) (100.0 * usedBytes / sizeBytes);

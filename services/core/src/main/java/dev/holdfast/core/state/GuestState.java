@@ -47,8 +47,9 @@ import java.util.function.Consumer;
  * @param snapshots that people took, oldest first
  * @param mirror what was last recorded of its mirror; null for nothing
  * @param migration its last live migration; null for none
- * @param surplus per node the epoch of the live migration that left a volume there with no data of its own
+ * @param surplus per node the epoch of the live migration or mirrored run that left a volume there with no data of its own
  * @param plan what order, load and planned work know of it
+ * @param volumes which of its volumes can be trusted
  */
 public record GuestState(
         String name,
@@ -80,7 +81,8 @@ public record GuestState(
         Mirror mirror,
         Migration migration,
         Map<String, Long> surplus,
-        GuestPlan plan) {
+        GuestPlan plan,
+        VolumeStatus volumes) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -106,6 +108,7 @@ public record GuestState(
         disks = Sorted.map(disks);
         surplus = Sorted.map(surplus);
         plan = plan == null ? GuestPlan.NONE : plan;
+        volumes = volumes == null ? VolumeStatus.NONE : volumes;
     }
 
     /** One whose disks are not known. */
@@ -117,7 +120,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of(), null);
+                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of(), null, null);
     }
 
     /** One without backups. */
@@ -211,6 +214,16 @@ public record GuestState(
 
     public boolean isMirroredOn(String node) {
         return completeMirror().filter(complete -> complete.node().equals(node)).isPresent();
+    }
+
+    /** The second copy of an earlier mirrored run, while no later run has been mirrored. */
+    public Optional<PreviousCopy> previousCopy() {
+        return Optional.ofNullable(volumes.previous()).filter(copy -> lastWriter.epoch() > copy.epoch());
+    }
+
+    /** Whether that node has said that it cannot use its live volume. */
+    public boolean isDamagedOn(String node) {
+        return volumes.damaged().containsKey(node);
     }
 
     public Optional<Migration> openMigration() {

@@ -28,6 +28,7 @@ final class Settled {
     private static boolean staysPut(GuestState guest, Runner runner) {
         return guest.isWanted()
                 && guest.move() == null
+                && guest.volumes().damaged().isEmpty()
                 && !guest.spec().nodes().failback()
                 && guest.spec().requires().isEmpty()
                 && !guest.spec().stopOnBattery()

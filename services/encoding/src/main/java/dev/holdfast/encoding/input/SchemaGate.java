@@ -79,7 +79,7 @@ public final class SchemaGate {
                     ReplicaReport.MirrorReport _,
                     ReplicaReport.MigrationReport _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _, GuestReport.ActionPerformed _ -> true;
-            case GuestSpecChange _ -> true;
+            case GuestSpecChange _, GuestReport.VolumeChecked _ -> true;
             default -> body instanceof BackupReport;
         };
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.mirror;
 
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
@@ -50,7 +51,8 @@ public record MirrorStore(VolumeDriver driver, String volume) {
     public void complete(Mirror mirror, Snapshot promoted, long epoch) throws IOException {
         Path log = log(mirror.epoch(), mirror.generation());
         Path applied = log.resolve("applied-" + epoch);
-        if (Files.exists(applied)) {
+        // A snapshot of a later run holds all of this one, and has replaced its log.
+        if (Files.exists(applied) || promoted.epoch() > mirror.epoch()) {
             return;
         }
         if (!Files.isDirectory(log) || WriteLog.segments(log).isEmpty() || !promoted.isAtLeast(mirror.base())) {
@@ -97,23 +99,19 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         }
     }
 
-    /** Deletes the logs that can never count again, by that state of their guest or any later one, except open generations. */
+    /** Deletes the logs that a newer copy has replaced (rule R12), except open generations. */
     public void tidy(GuestState guest, List<Long> open) throws IOException {
         for (Path log : children(folder())) {
             Matcher name = LOG.matcher(log.getFileName().toString());
-            if (name.matches()
-                    && !open.contains(Long.valueOf(name.group(2)))
-                    && isVoid(guest, Long.parseLong(name.group(1)), Long.parseLong(name.group(2)))) {
-                discard(log);
+            if (name.matches() && !open.contains(Long.valueOf(name.group(2)))) {
+                TreeSet<Long> cuts = WriteLog.segments(log);
+                CopyRule.WriteLog closed = new CopyRule.WriteLog(
+                        Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), cuts.isEmpty() ? 0 : cuts.last());
+                if (CopyRule.mayDelete(closed, guest)) {
+                    discard(log);
+                }
             }
         }
-    }
-
-    private static boolean isVoid(GuestState guest, long epoch, long generation) {
-        return guest.lastWriter() != null && guest.lastWriter().epoch() > epoch
-                || guest.mirror() != null
-                        && guest.mirror()
-                                .isAfter(new Mirror(epoch, generation, Mirror.Stage.IN_SYNC, null, null, null, 0));
     }
 
     /** Deletes what runs below that epoch have left. */

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.volume.Ancestor;
 import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.storage.volume.Aside;
@@ -55,7 +55,7 @@ public final class NewerReplica {
     private Optional<Aside> keepUnlessTheirs(
             String guest, long epoch, Collection<String> theirs, Optional<Ancestor> ancestor) throws IOException {
         List<StoredSnapshot> replicas = driver.replicas(guest);
-        if (replicas.isEmpty() || ownerHas(replicas.getLast().snapshot(), epoch, theirs, ancestor)) {
+        if (replicas.isEmpty() || CopyRule.mayReplace(replicas.getLast().snapshot(), epoch, theirs, ancestor)) {
             return Optional.empty();
         }
         String name = FoundBranch.newerThan(epoch);
@@ -73,13 +73,5 @@ public final class NewerReplica {
         driver.promote(guest, origin);
         return Optional.of(driver.setAside(
                 guest, name, new Divergence(Optional.of(newest.snapshot().takenAt()), newest.bytes(), false)));
-    }
-
-    private static boolean ownerHas(
-            Snapshot here, long epoch, Collection<String> theirs, Optional<Ancestor> ancestor) {
-        return here.epoch() >= epoch
-                || theirs.contains(here.id())
-                || ancestor.isEmpty()
-                || ancestor.get().includes(here);
     }
 }

@@ -252,6 +252,9 @@ final class AlertConditions {
     }
 
     private void ofCopies(GuestState guest) {
+        for (String node : guest.volumes().damaged().keySet()) {
+            add(new TroubleId(Kind.POOL, node), GuestFindings.damage(guest, node), Duration.ZERO);
+        }
         if (guest.replication().isPaused() || GuestFindings.lacksSnapshots(guest)) {
             add(own(Kind.REPLICATION, guest), AlertWords.replication(guest), USUAL);
             return;

@@ -46,7 +46,8 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
                 ranked.add(node);
             }
         }
-        ranked.sort(ReadinessRules.readyFirst(state, guest)
+        ranked.sort(Comparator.comparing(guest::isDamagedOn)
+                .thenComparing(ReadinessRules.readyFirst(state, guest))
                 .thenComparing(untriedFirst(guest))
                 .thenComparing(node -> !guest.isMirroredOn(node))
                 .thenComparing(Affinity.groupFirst(state, guest))

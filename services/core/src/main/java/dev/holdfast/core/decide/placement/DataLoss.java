@@ -4,6 +4,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.state.PreviousCopy;
 import java.time.Duration;
 
 /** What would be lost by promoting a snapshot: the owner's life after it, on the owner's own clock. */
@@ -35,6 +36,30 @@ public final class DataLoss {
         Duration behind = writer.lastSentAt().minus(snapshot.takenAt()).plus(state.settings().timing().beat());
         Duration beat = state.settings().timing().beat();
         return behind.compareTo(beat) < 0 ? beat : behind;
+    }
+
+    /** What going back to that copy loses: the time since the next run began. Null if the clocks cannot be compared. */
+    static Duration since(ClusterState state, GuestState guest, PreviousCopy copy) {
+        LastWriter writer = guest.lastWriter();
+        boolean sameClock = writer.lastSentAt() != null
+                && writer.node().equals(copy.next().node())
+                && writer.incarnation().boot() == copy.next().incarnation().boot();
+        return sameClock ? writer.lastSentAt().minus(copy.nextSince()).plus(state.settings().timing().beat()) : null;
+    }
+
+    /** What the promotion that is under way on that node loses, if it has made the volume from that snapshot. */
+    static Duration ofPromotion(ClusterState state, GuestState guest, String node, Snapshot snapshot) {
+        if (guest.isMirroredOn(node)) {
+            return Duration.ZERO;
+        }
+        PreviousCopy copy = PreviousCopies.promotedOn(guest, node).orElse(null);
+        return copy != null && snapshot.epoch() == copy.epoch() ? since(state, guest, copy) : of(state, guest, snapshot);
+    }
+
+    /** Whether only a person may accept that loss, which is null if it is unknown. */
+    static boolean exceedsLimit(GuestState guest, Duration loss) {
+        Duration limit = guest.spec().lossLimit();
+        return limit != null && (loss == null || loss.compareTo(limit) > 0);
     }
 
     private static boolean isFinal(GuestState guest, Snapshot snapshot) {

@@ -29,6 +29,7 @@ public final class GuestReports {
             case GuestReport.GuestStarted started -> onStarted(turn, guest, runner);
             case GuestReport.GuestHealth health -> onHealth(turn, guest, runner, health);
             case GuestReport.GuestAlive alive -> onAlive(turn, guest, runner, alive);
+            case GuestReport.VolumeChecked check -> DamageRules.onCheck(turn, guest, check);
             case GuestReport.ActionPerformed performed -> ActionRules.answer(turn, guest, performed);
             // These two are discharged, if they named a possible runner, by the stage before.
             case GuestReport.GuestStopped stopped -> { }
@@ -78,8 +79,7 @@ public final class GuestReports {
 
     /**
      * The first start of a guest was lost before it was read, and its node holds no volume of it: then it has never run.
-     * Not so if anything was ever confirmed, replicated or promoted; then a volume is missing, which only a person can
-     * explain.
+     * Not so if anything was ever confirmed, replicated or promoted; then its volume is damaged.
      */
     private static void onStartFailed(Turn turn, GuestState guest, GuestReport.StartFailed failed) {
         LastWriter writer = guest.lastWriter();
@@ -93,6 +93,8 @@ public final class GuestReports {
                 && guest.promotedFrom() == null;
         if (neverRan) {
             turn.decide(Rule.OWN_REPORT, new GuestEvent.NeverStarted(guest.name(), failed.node(), failed.reason()));
+        } else if (failed.damage() != null) {
+            DamageRules.onRefusal(turn, guest, failed);
         }
     }
 

@@ -16,6 +16,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,6 +74,9 @@ public final class Migrations {
     private static Reason obstacle(ClusterState state, GuestState guest, Migration open) {
         if (!guest.isWanted() || guest.move() == null || state.plans().stop() != null) {
             return Reason.of("move-dropped", "it is no longer to move");
+        }
+        if (guest.isDamagedOn(open.source().node())) {
+            return DamageRules.cause(guest, open.source().node());
         }
         if (!isLive(state, open.target())) {
             return Reason.of("target-gone", "%s is gone", open.target().node());
@@ -247,7 +251,7 @@ public final class Migrations {
                 .toList();
         Optional<String> live = holders.stream()
                 .filter(node -> turn.state().node(node).isLive())
-                .findFirst();
+                .min(Comparator.comparing(guest::isDamagedOn));
         if (live.isEmpty() && !holders.isEmpty() && guest.isWanted() && !guest.lossAccepted()) {
             return NextStep.waits(
                     turn,

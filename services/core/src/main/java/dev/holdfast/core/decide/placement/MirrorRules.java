@@ -7,14 +7,20 @@ import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Records what owners say of their mirrors, and promotes a mirror that the log proves complete: rules M2 and M4. */
 final class MirrorRules {
+    /** Disks of this size are read in about 4 s. */
+    private static final long QUICKLY_READ = 1L << 30;
+
     private MirrorRules() {}
 
     /** Only the last writer is heard, and only while it may run. So whoever reads its own word here knows that it counts. */
@@ -52,6 +58,39 @@ final class MirrorRules {
                         null,
                         usable.get()));
         return true;
+    }
+
+    /**
+     * Starts a crashed machine from its mirror. On a folder nobody knows which blocks it wrote, so in place it would have no mirror
+     * until its disks were read whole. On the mirror's node the write log says so, and the next snapshot is an increment.
+     */
+    static boolean restartsThere(Turn turn, GuestState guest, NodeState writer) {
+        long bytes = guest.disks().values().stream().mapToLong(Long::longValue).sum();
+        return guest.volumes().crashed()
+                && bytes > QUICKLY_READ
+                && (writer.pool() == null || writer.pool().isFolder())
+                && guest.spec().replication().isSynchronous()
+                && !guest.replication().isPaused()
+                && guest.replacement() == null
+                && turn.state().coldStart() == null
+                && !turn.state().isHeld()
+                && Affinity.group(turn.state(), guest).size() == 1
+                && takesOver(turn, guest, writer);
+    }
+
+    /** Promotes the mirror beside its live last writer. That is tried once, and only if nothing speaks against its node. */
+    static boolean takesOver(Turn turn, GuestState guest, NodeState writer) {
+        ClusterState state = turn.state();
+        boolean isReady = guest.completeMirror()
+                .map(Mirror::node)
+                .filter(node -> ReadinessRules.lack(state, guest, node) == null
+                        && !guest.supervised().passedOver().contains(node)
+                        && !guest.isDamagedOn(node))
+                .isPresent();
+        return state.hasRules(RulesVersion.V4)
+                && isReady
+                && !guest.volumes().mirrorTried()
+                && promote(turn, guest, Candidates.of(state, guest, writer.name()));
     }
 
     /** It is tried again, unless that is hopeless or a person has given it up. */

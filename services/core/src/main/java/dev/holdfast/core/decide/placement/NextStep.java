@@ -12,7 +12,6 @@ import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -34,6 +33,7 @@ public final class NextStep {
     public static boolean take(Turn turn, GuestState guest) {
         if (guest.openMigration().isPresent()) {
             return Migrations.step(turn, guest)
+                    || guest.isWanted() && guest.phase() instanceof GuestPhase.Running damaged && DamageRules.leave(turn, guest, damaged.runner())
                     || !guest.isWanted() && guest.phase() instanceof GuestPhase.Running running && whenRunning(turn, guest, running);
         }
         return GuestMaintenance.expire(turn, guest) || switch (guest.phase()) {
@@ -172,7 +172,7 @@ public final class NextStep {
         return node.closed() != null
                 || state.hasRules(RulesVersion.V4) && Affinity.refusalByApart(state, guest, node.name()) != null
                 || guest.move() == null && !writer.equals(node.name()) && guest.hasNewestVolumeOn(writer) && state.node(writer).isLive()
-                        && !guest.asideAsked().containsKey(writer);
+                        && !guest.asideAsked().containsKey(writer) && !guest.isDamagedOn(writer);
     }
 
     private static boolean whenHanding(Turn turn, GuestState guest, GuestPhase.Handing handing) {
@@ -246,6 +246,9 @@ public final class NextStep {
         if (hold != null) {
             return stopInOrder(turn, guest, runner, hold);
         }
+        if (DamageRules.leave(turn, guest, runner)) {
+            return true;
+        }
         if (guest.move() != null) {
             return leave(turn, guest, runner);
         }
@@ -253,9 +256,9 @@ public final class NextStep {
             return drain(turn, guest, runner, node);
         }
         if (turn.state().isHeld()) {
-            return setAsideSuperseded(turn, guest, runner);
+            return Leftovers.setAside(turn, guest, runner);
         }
-        return setAsideSuperseded(turn, guest, runner)
+        return Leftovers.setAside(turn, guest, runner)
                 || GuestLinks.leave(turn, guest, runner)
                 || Pools.leave(turn, guest, running)
                 || Branches.drop(turn, guest)
@@ -294,11 +297,11 @@ public final class NextStep {
         Reason cause = move.cause() != null
                 ? Reason.of("move-cause", "%s", move.cause())
                 : GuestLinks.refusal(guest.spec(), turn.state().node(runner.node()));
-        if (guest.mirror() != null && setAsideSuperseded(turn, guest, runner)) {
+        if (guest.mirror() != null && Leftovers.setAside(turn, guest, runner)) {
             return true;
         }
         // A pool that drives its guests away may not take the writes of a live migration.
-        if (Migrations.isPossible(guest, runner) && !Pools.drivesAway(turn.state().node(runner.node()))) {
+        if (Migrations.isPossible(guest, runner) && !Pools.drivesAway(turn.state().node(runner.node())) && !guest.isDamagedOn(runner.node())) {
             return Migrations.begin(turn, guest, runner, target);
         }
         if (guest.surplus().containsKey(target) && guest.mayRunOn(target)) {
@@ -345,7 +348,7 @@ public final class NextStep {
         }
         Optional<Reason> failed = Migrations.failure(turn.state(), guest, runner);
         if (failed.isPresent()) {
-            return setAsideSuperseded(turn, guest, runner) || waits(turn, guest, failed.get(), List.of());
+            return Leftovers.setAside(turn, guest, runner) || waits(turn, guest, failed.get(), List.of());
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.DRAIN, null)));
         return true;
@@ -368,33 +371,5 @@ public final class NextStep {
         }
         turn.decide(Rule.PLACEMENT, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.FAILBACK, home)));
         return true;
-    }
-
-    /** Volumes of nodes that ran or were promoted under an older epoch are out of date: they must not stay live. */
-    private static boolean setAsideSuperseded(Turn turn, GuestState guest, Runner runner) {
-        boolean runsTheNewest = guest.lastWriter().epoch() == runner.epoch();
-        if (!runsTheNewest || turn.state().frozen() != null) {
-            return false;
-        }
-        for (String other : guest.liveCopies()) {
-            NodeState node = turn.state().node(other);
-            String asked = node.incarnation() + "/" + runner.epoch();
-            boolean due = !other.equals(runner.node())
-                    && node.liveness() == Liveness.LIVE
-                    && !asked.equals(guest.asideAsked().get(other));
-            long surplus = guest.surplus().getOrDefault(other, 0L);
-            if (due && (surplus == 0 || mayDelete(guest, runner, other))) {
-                turn.decide(Rule.R11_PROMOTION, new GuestEvent.SetAside(
-                        guest.name(), runner.epoch(), other, node.incarnation(), guest.promotedFrom(), null, surplus));
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Until the present run has a replica, what a live migration left is the newest second copy. */
-    private static boolean mayDelete(GuestState guest, Runner runner, String node) {
-        return !guest.mayRunOn(node)
-                && (guest.move() != null || guest.replicas().values().stream().anyMatch(copy -> copy.epoch() >= runner.epoch()));
     }
 }

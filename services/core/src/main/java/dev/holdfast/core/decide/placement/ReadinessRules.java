@@ -120,7 +120,7 @@ public final class ReadinessRules {
 
     private static boolean hasItsWriter(ClusterState state, GuestState guest) {
         String writer = guest.lastWriter().node();
-        return state.node(writer).isLive() && guest.liveCopies().contains(writer);
+        return state.node(writer).isLive() && guest.liveCopies().contains(writer) && !guest.isDamagedOn(writer);
     }
 
     static boolean isFarAhead(GuestState guest, Snapshot one, Snapshot other) {

@@ -10,8 +10,9 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
+import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.volume.FoundBranch;
-import java.time.Duration;
+import java.util.Optional;
 
 /** What replication reported. A promotion counts only for the outstanding (guest, epoch, incarnation): R11. */
 public final class ReplicaReports {
@@ -94,7 +95,7 @@ public final class ReplicaReports {
         if (isOutstanding(guest, report.node(), report)) {
             turn.decide(Rule.R11_PROMOTION, new GuestEvent.PromotionCompleted(
                     guest.name(), report.epoch(), report.node(), report.snapshot(),
-                    guest.isMirroredOn(report.node()) ? Duration.ZERO : DataLoss.of(turn.state(), guest, report.snapshot())));
+                    DataLoss.ofPromotion(turn.state(), guest, report.node(), report.snapshot())));
         }
     }
 
@@ -115,7 +116,10 @@ public final class ReplicaReports {
                     Reason.of("promotion-failed", "%s", report.reason()),
                     text -> new GuestEvent.AttemptVoid(guest.name(), report.node(), text));
             boolean anotherHasOne = !Candidates.of(turn.state(), guest, report.node()).ranked().isEmpty();
-            if (guest.isMirroredOn(report.node())) {
+            Optional<PreviousCopy> previous = PreviousCopies.promotedOn(guest, report.node());
+            if (previous.isPresent()) {
+                PreviousCopies.notPromoted(turn, guest, previous.get(), report.reason());
+            } else if (guest.isMirroredOn(report.node())) {
                 MirrorRules.notPromoted(turn, guest, report.reason());
             } else if (anotherHasOne) {
                 turn.observe(state -> Observation.replicaGone(state, guest.name(), report.node()));

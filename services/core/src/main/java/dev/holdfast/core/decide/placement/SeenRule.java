@@ -11,6 +11,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Discharged;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.PreviousCopy;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
@@ -69,12 +70,30 @@ public final class SeenRule {
                         guest.runners().stream(), guest.discharged().stream().map(Discharged::runner), written)
                 .flatMap(Function.identity())
                 .max(Comparator.comparingLong(Runner::epoch));
+        PreviousCopy previous = request instanceof OperatorCommand.AcceptLoss ? toGoBackTo(state, guest) : null;
+        if (previous != null) {
+            return new Seen.Guest(
+                    last.orElseThrow().epoch(),
+                    last.get().node(),
+                    nameOf(previous),
+                    DataLoss.since(state, guest, previous));
+        }
         Snapshot next = request instanceof OperatorCommand.AcceptLoss ? toPromote(state, guest) : null;
         return new Seen.Guest(
                 last.map(Runner::epoch).orElse(0L),
                 last.map(Runner::node).orElse(null),
                 next == null ? null : next.id(),
                 next == null ? null : DataLoss.of(state, guest, next));
+    }
+
+    private static PreviousCopy toGoBackTo(ClusterState state, GuestState guest) {
+        return PreviousCopies.best(state, guest, Candidates.of(state, guest, null), true)
+                .orElse(null);
+    }
+
+    /** It stands where the id of a snapshot would. */
+    private static String nameOf(PreviousCopy copy) {
+        return "all of epoch " + copy.epoch() + " on " + copy.node();
     }
 
     private static Snapshot toPromote(ClusterState state, GuestState guest) {
@@ -170,7 +189,9 @@ public final class SeenRule {
                     "other-snapshot",
                     "%s would now start from another snapshot (%s) and lose %s",
                     name,
-                    toPromote(state, state.guests().get(name)),
+                    toGoBackTo(state, state.guests().get(name)) != null
+                            ? now.snapshot()
+                            : toPromote(state, state.guests().get(name)),
                     text(now.loss()));
         }
         boolean isLarger =

@@ -18,9 +18,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Where a guest that may be started is started: on its last writer if that can be, since its volume is the newest
@@ -42,6 +40,19 @@ public final class Starts {
         NodeState node = state.node(writer.node());
         if (!guest.liveCopies().contains(node.name())) {
             return beginWithoutWriter(turn, guest, node);
+        }
+        if (guest.isDamagedOn(node.name()) && (state.coldStart() == null || guest.lossAccepted())) {
+            return Promotions.begin(turn, guest);
+        }
+        if (guest.isDamagedOn(node.name())) {
+            return NextStep.waits(
+                    turn,
+                    guest,
+                    Reason.of(
+                            "damaged-in-cold-start",
+                            "cold start: %s; newer copies may come back; or accept the loss",
+                            DamageRules.cause(guest, node.name())),
+                    java.util.List.of());
         }
         boolean frozenWithIt = node.shutdown() == ShutdownPolicy.FREEZE
                 && (node.isLive() || node.liveness() == SUSPECT)
@@ -95,7 +106,7 @@ public final class Starts {
                             node.name()),
                     java.util.List.of());
         }
-        return promote(turn, guest);
+        return Promotions.begin(turn, guest);
     }
 
     /** Whether the stop of the whole cluster has left all its data on the node that would be promoted. */
@@ -117,7 +128,7 @@ public final class Starts {
                                         + "come back; or accept the loss",
                                 node.name()),
                         java.util.List.of())
-                : promote(turn, guest);
+                : Promotions.begin(turn, guest);
     }
 
     private static boolean beginNew(Turn turn, GuestState guest) {
@@ -165,7 +176,7 @@ public final class Starts {
         return true;
     }
 
-    private static boolean usedUp(GuestState guest) {
+    static boolean usedUp(GuestState guest) {
         return guest.attempts().usedUp(guest.spec().restart());
     }
 
@@ -182,7 +193,7 @@ public final class Starts {
                     java.util.List.of());
         }
         if (isBeingSetAside(guest, writer)) {
-            return promote(turn, guest);
+            return Promotions.begin(turn, guest);
         }
         if (usedUp(guest)) {
             return doesNotStart(turn, guest, writer);
@@ -199,6 +210,7 @@ public final class Starts {
         }
         return Pools.leaveStanding(turn, guest, writer)
                 || ReadinessRules.leave(turn, guest, writer)
+                || MirrorRules.restartsThere(turn, guest, writer)
                 || start(turn, guest, writer, false);
     }
 
@@ -230,7 +242,7 @@ public final class Starts {
     }
 
     /** To one it was not tried on; once it was on all of several, to the best of them, as long as relocations are left. */
-    private static boolean relocate(Turn turn, GuestState guest, Candidates candidates) {
+    static boolean relocate(Turn turn, GuestState guest, Candidates candidates) {
         String best = candidates.best();
         boolean allowed = guest.attempts().mayRelocate(guest.spec().restart());
         boolean hasNoOther = best == null
@@ -252,9 +264,14 @@ public final class Starts {
         String target = move.to() != null && candidates.ranked().contains(move.to()) ? move.to()
                 : anywhere ? candidates.best() : null;
         boolean mayStay = Candidates.refusalToStay(turn.state(), guest, writer.name()) == null;
+        boolean hasToGo = Pools.drivesAway(writer) && move.purpose() == Move.Purpose.EVACUATION
+                || guest.handFailures() >= MOST_HAND_FAILURES && (!mayStay || move.purpose() == Move.Purpose.RELOCATION);
+        if (hasToGo && MirrorRules.takesOver(turn, guest, writer)) {
+            return true;
+        }
         boolean outOfReach = guest.handFailures() >= MOST_HAND_FAILURES && Pools.isFaulted(writer);
         if (outOfReach) {
-            return promote(turn, guest);
+            return Promotions.begin(turn, guest);
         }
         if (target == null && !mayStay) {
             return NextStep.waits(
@@ -275,9 +292,10 @@ public final class Starts {
                     text -> new GuestEvent.MoveEnded(guest.name(), false, text));
             return true;
         }
-        // A promotion that came to nothing has raised the target's floor, and a rule may leave the guest no other node.
+        // A promotion that came to nothing has raised the target's floor. Before rules 4, only a guest with rules got past that.
         boolean needsNewEpoch = guest.handFailures() > 0 && guest.liveCopies().contains(target)
-                && !(guest.spec().namedGuests().isEmpty() && turn.state().guestsNaming(guest.name()).isEmpty());
+                && (turn.state().hasRules(RulesVersion.V4)
+                        || !(guest.spec().namedGuests().isEmpty() && turn.state().guestsNaming(guest.name()).isEmpty()));
         turn.decide(Rule.PLACEMENT, new GuestEvent.ReplicateFinal(
                 guest.name(), needsNewEpoch ? turn.state().epochs() + 1 : newestEpochOn(turn.state(), writer, guest), writer.name(), writer.incarnation(), target,
                 turn.state().node(target).incarnation()));
@@ -299,111 +317,5 @@ public final class Starts {
                         && (ofAllIncarnations || runner.incarnation().equals(writer.incarnation())))
                 .mapToLong(Runner::epoch)
                 .reduce(Math.max(taken, guest.lastWriter().epoch()), Math::max);
-    }
-
-    private static boolean promote(Turn turn, GuestState guest) {
-        ClusterState state = turn.state();
-        Candidates candidates = Candidates.of(state, guest, null);
-        String best = candidates.best();
-        if (best == null) {
-            List<Reason> byRules = guest.replicas().keySet().stream().filter(node -> state.node(node).isLive())
-                    .map(node -> Affinity.refusal(state, guest, node)).filter(Objects::nonNull).toList();
-            if (!byRules.isEmpty()) {
-                return NextStep.waits(
-                        turn,
-                        guest,
-                        Reason.of("refused-by-rules", "no node can take it: %s", Reason.join(", ", byRules)),
-                        candidates.refused());
-            }
-            boolean byPools = state.settings().nodes().stream().anyMatch(
-                    node -> guest.replicas().containsKey(node) && Candidates.isRefusedByPool(state, guest, node));
-            boolean byLinks = guest.replicas().keySet().stream().map(state::node)
-                    .anyMatch(node -> node.isLive() && GuestLinks.refusal(guest.spec(), node) != null);
-            String writer = guest.lastWriter().node();
-            boolean gone = !guest.liveCopies().contains(writer);
-            return NextStep.waits(
-                    turn,
-                    guest,
-                    Reason.of(
-                            "no-live-replica",
-                            "no live node holds a replica%s%s%s",
-                            byPools ? Reason.of("on-fit-pool", " on a pool that takes guests") : "",
-                            byLinks ? Reason.of("with-link", " and has a link to the guest's network") : "",
-                            gone
-                                    ? Reason.of(
-                                            "last-writer-replaced",
-                                            ", and the machine of %s, which wrote last, was replaced",
-                                            writer)
-                                    : ""),
-                    candidates.refused());
-        }
-        if (usedUp(guest)) {
-            return relocate(turn, guest, candidates);
-        }
-        if (MirrorRules.promote(turn, guest, candidates)) {
-            return true;
-        }
-        String awaited = GuestLinks.awaited(state, guest, best).orElse(null);
-        if (awaited != null && !guest.lossAccepted()) {
-            return NextStep.waits(
-                    turn,
-                    guest,
-                    Reason.of(
-                            "link-may-return",
-                            "%s holds a newer replica than %s, and its link may return in a moment",
-                            awaited,
-                            best),
-                    candidates.refused());
-        }
-        Snapshot snapshot = guest.replicas().get(best);
-        String ahead = TargetsRule.formerTargetAheadOf(state, guest, snapshot).orElse(null);
-        if (ahead != null && !guest.lossAccepted()) {
-            return NextStep.waits(
-                    turn,
-                    guest,
-                    Reason.of(
-                            "former-target-ahead",
-                            "%s holds a newer replica than %s; add %1$s to replication.targets, or accept the loss",
-                            ahead,
-                            best),
-                    candidates.refused());
-        }
-        Reason rule = Affinity.farAhead(state, guest, best).map(node -> Affinity.refusal(state, guest, node))
-                .filter(Objects::nonNull).findFirst().orElse(null);
-        if (rule != null && !guest.lossAccepted()) {
-            return NextStep.waits(
-                    turn,
-                    guest,
-                    Reason.of(
-                            "rule-keeps-newer-replica",
-                            "%s, and holds a much newer replica than %s; change the rule, or accept the loss",
-                            rule,
-                            best),
-                    candidates.refused());
-        }
-        Duration loss = DataLoss.of(state, guest, snapshot);
-        Duration most = guest.spec().lossLimit();
-        boolean tooMuch = most != null && !guest.lossAccepted() && (loss == null || loss.compareTo(most) > 0);
-        if (tooMuch) {
-            return NextStep.waits(
-                    turn,
-                    guest,
-                    MirrorRules.withMirror(
-                            guest,
-                            Reason.of(
-                                    "loss-too-large",
-                                    "promoting %s would lose %s, more than maxDataLoss %s ms; accept the loss "
-                                            + "or bring back %s",
-                                    best,
-                                    loss == null
-                                            ? Reason.of("unknown-time", "an unknown time")
-                                            : Reason.of("milliseconds", "%s ms", loss.toMillis()),
-                                    most.toMillis(),
-                                    guest.lastWriter().node())),
-                    candidates.refused());
-        }
-        turn.decide(Rule.PLACEMENT, new GuestEvent.PromoteReplica(
-                guest.name(), state.epochs() + 1, best, state.node(best).incarnation(), snapshot, loss));
-        return true;
     }
 }
