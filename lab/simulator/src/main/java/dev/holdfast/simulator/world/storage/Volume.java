@@ -24,6 +24,9 @@ public final class Volume {
     Origin origin;
     /** Takes each write of the machine that runs on it, and acknowledges it; null if a write counts at once. */
     public Consumer<Content> relay;
+    /** Why its node can neither read nor write the live volume; null if it can. */
+    public String damage;
+
     /** Whether its machine stands still for a live migration. */
     public boolean isPaused;
     /** The epoch whose writes on another node go to live too; 0 for none. */
