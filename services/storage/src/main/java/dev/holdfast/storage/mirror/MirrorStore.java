@@ -17,6 +17,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -101,13 +102,25 @@ public record MirrorStore(VolumeDriver driver, String volume) {
 
     /** Deletes the logs that a newer copy has replaced (rule R12), except open generations. */
     public void tidy(GuestState guest, List<Long> open) throws IOException {
+        deleteClosed(open, log -> CopyRule.mayDelete(log, guest));
+    }
+
+    /**
+     * Makes room for a replica: deletes the logs that no promotion can name, except open generations. The sender of that replica
+     * holds the newer copy that rule R12 asks for.
+     */
+    public void deleteNeverReplayed(GuestState guest, List<Long> open) throws IOException {
+        deleteClosed(open, log -> CopyRule.isNeverReplayed(log, guest));
+    }
+
+    private void deleteClosed(List<Long> open, Predicate<CopyRule.WriteLog> mayGo) throws IOException {
         for (Path log : children(folder())) {
             Matcher name = LOG.matcher(log.getFileName().toString());
             if (name.matches() && !open.contains(Long.valueOf(name.group(2)))) {
                 TreeSet<Long> cuts = WriteLog.segments(log);
                 CopyRule.WriteLog closed = new CopyRule.WriteLog(
                         Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), cuts.isEmpty() ? 0 : cuts.last());
-                if (CopyRule.mayDelete(closed, guest)) {
+                if (mayGo.test(closed)) {
                     discard(log);
                 }
             }
