@@ -51,11 +51,11 @@ class ReplicationServiceTest {
         try (ReplicationService service = service(consumer)) {
             service.begin(Map.of(ORDERS.topic(), 0L, STARTS.topic(), 0L));
             assertThat(read.await(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(service.targets("db")).containsExactly("b", "c");
+            assertThat(service.policies().targets("db")).containsExactly("b", "c");
 
             specified = Map.of("db", ReplicationPolicy.DEFAULT.with(ReplicationPolicy::targets, List.of("a", "c")));
 
-            assertThat(service.targets("db")).containsExactly("c");
+            assertThat(service.policies().targets("db")).containsExactly("c");
         }
     }
 
@@ -86,8 +86,8 @@ class ReplicationServiceTest {
         specified = Map.of("db", many);
 
         try (ReplicationService service = service(new MockConsumer<>("none"))) {
-            assertThat(service.policy("db")).contains(many);
-            assertThat(service.policy("not-read-yet")).isEmpty();
+            assertThat(service.policies().of("db")).contains(many);
+            assertThat(service.policies().of("not-read-yet")).isEmpty();
         }
     }
 
