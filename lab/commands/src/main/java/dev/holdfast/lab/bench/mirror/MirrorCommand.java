@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ public final class MirrorCommand extends Verb {
 
     private enum Part {
         WRITES,
+        COMMITS,
         MIGRATIONS,
         LOSSES,
         PULLS,
@@ -62,9 +64,9 @@ public final class MirrorCommand extends Verb {
             paramLabel = "PART",
             split = ",",
             defaultValue = "writes,losses",
-            description =
-                    "writes; migrations (under infra/ci/bridge); losses of the mirror's node; pulls of the owner; "
-                            + "pairs: the mirror's node, then the owner; blackouts of all nodes; soak. Default: ${DEFAULT-VALUE}")
+            description = "writes; commits, with the mirror only; migrations (under infra/ci/bridge); "
+                    + "losses of the mirror's node; pulls of the owner; pairs: the mirror's node, then the owner; "
+                    + "blackouts of all nodes; soak. Default: ${DEFAULT-VALUE}")
     private List<Part> parts;
 
     @Option(
@@ -146,6 +148,7 @@ public final class MirrorCommand extends Verb {
             do {
                 switch (part) {
                     case WRITES -> new WriteCosts(machine, results).run();
+                    case COMMITS -> new WriteCosts(machine, results).commits();
                     case MIGRATIONS -> new MigrationPauses(machine, results).run(runs - done(part));
                     case LOSSES -> new NodeLosses(machine, results).mirror(done(part));
                     case PULLS -> new NodeLosses(machine, results).owner(done(part));
@@ -163,8 +166,9 @@ public final class MirrorCommand extends Verb {
     private int done(Part part) {
         return (int) lines().stream()
                 .filter(line -> line.path("part").asText().equals(part.name()))
-                .filter(line ->
-                        line.has("rowsLost") || line.path("what").asText().equals(WriteCosts.LAST))
+                .filter(line -> line.has("rowsLost")
+                        || Set.of(WriteCosts.LAST, WriteCosts.COMMITS)
+                                .contains(line.path("what").asText()))
                 .count();
     }
 

@@ -22,6 +22,7 @@ import java.util.function.ToLongFunction;
 /** What writes cost one running machine: alone, with snapshots, with its mirror, and with QEMU's quorum over a bare socket. */
 record WriteCosts(MirroredMachine machine, Consumer<Fields> results) {
     static final String LAST = "writes with the mirror";
+    static final String COMMITS = "commits with the mirror";
 
     private static final Duration EACH = Duration.ofSeconds(10);
     private static final long DISK_BYTES = 1L << 30;
@@ -51,6 +52,15 @@ record WriteCosts(MirroredMachine machine, Consumer<Fields> results) {
         machine.mirror();
         catchUp();
         measure(LAST);
+    }
+
+    /** Only the commits with its mirror. */
+    void commits() throws IOException {
+        machine.mirror();
+        catchUp();
+        try (MonitorDialog qemu = new MonitorDialog(machine.sockets().people(), MirroredMachine.PATIENCE)) {
+            results.accept(commitCosts(COMMITS, qemu));
+        }
     }
 
     /** So that none pays for the large writes of the one before. */
@@ -95,18 +105,7 @@ record WriteCosts(MirroredMachine machine, Consumer<Fields> results) {
 
     private void measure(String what) throws IOException {
         try (MonitorDialog qemu = new MonitorDialog(machine.sockets().people(), MirroredMachine.PATIENCE)) {
-            Fields figures;
-            try (Committer client = new Committer(machine.guest().spec().address(), Duration.ZERO)) {
-                Waiting.pause(Duration.ofSeconds(2));
-                QemuMessage before = qemu.ask("query-blockstats", "{}");
-                int commits = client.commits();
-                Waiting.pause(EACH);
-                figures = Fields.of("what", what)
-                        .and("commitsPerSecond", (client.commits() - commits) / EACH.toSeconds());
-                QemuMessage after = qemu.ask("query-blockstats", "{}");
-                figures = figures.and("writeMicros", micros(before, after, "wr"))
-                        .and("flushMicros", micros(before, after, "flush"));
-            }
+            Fields figures = commitCosts(what, qemu);
             long begun = System.nanoTime();
             for (int mib = FIRST_MIB; mib < FIRST_MIB + SEQUENTIAL_MIB; mib += REQUEST_MIB) {
                 io(qemu, "write -q %dM %dM".formatted(mib, REQUEST_MIB));
@@ -114,6 +113,20 @@ record WriteCosts(MirroredMachine machine, Consumer<Fields> results) {
             io(qemu, "flush");
             results.accept(figures.and(
                     "sequentialMibPerSecond", SEQUENTIAL_MIB * 1_000_000_000L / (System.nanoTime() - begun)));
+        }
+    }
+
+    private Fields commitCosts(String what, MonitorDialog qemu) throws IOException {
+        try (Committer client = new Committer(machine.guest().spec().address(), Duration.ZERO)) {
+            Waiting.pause(Duration.ofSeconds(2));
+            QemuMessage before = qemu.ask("query-blockstats", "{}");
+            int commits = client.commits();
+            Waiting.pause(EACH);
+            Fields figures =
+                    Fields.of("what", what).and("commitsPerSecond", (client.commits() - commits) / EACH.toSeconds());
+            QemuMessage after = qemu.ask("query-blockstats", "{}");
+            return figures.and("writeMicros", micros(before, after, "wr"))
+                    .and("flushMicros", micros(before, after, "flush"));
         }
     }
 
