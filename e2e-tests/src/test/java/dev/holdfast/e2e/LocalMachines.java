@@ -22,16 +22,22 @@ final class LocalMachines implements Machines {
 
     private final LocalCluster cluster;
     private final Path evidence;
+    private final NodePower power;
     private boolean guestsMayHang;
 
     /** @param data folder of a cluster that is off */
     LocalMachines(Path data, Path evidence) {
         this.cluster = LocalCluster.open(data);
         this.evidence = evidence;
+        this.power = new NodePower(cluster);
     }
 
     LocalCluster cluster() {
         return cluster;
+    }
+
+    NodePower power() {
+        return power;
     }
 
     /**
@@ -142,6 +148,8 @@ final class LocalMachines implements Machines {
 
     @Override
     public void close() {
-        cluster.killAll();
+        try (power) {
+            cluster.killAll();
+        }
     }
 }
