@@ -3415,8 +3415,8 @@ components:
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
-      x-version: 5
-      x-derived-id: 1817178125
+      x-version: 6
+      x-derived-id: 1461661314
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3904,7 +3904,8 @@ components:
                               type: enum
                               name: GuestAction
                               doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button.
-                                DRIVES: insert the discs and add the disks of the specification. The others admit one viewer.
+                                DRIVES: insert the discs and add the disks of the specification. CHECK_ROLLBACK: say whether
+                                there is room for a rollback, and which disks the snapshot lacks. The others admit one viewer.
                                 SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                               symbols:
                                 - RESET
@@ -3914,12 +3915,19 @@ components:
                                 - SERIAL
                                 - LOG
                                 - USAGE
+                                - CHECK_ROLLBACK
                             doc: What is to be done.
                           - name: viewer
                             type:
                               - 'null'
                               - string
                             doc: 'SHA-256 of the viewer''s public key, in hexadecimal. Null: the action has no viewer.'
+                            default: null
+                          - name: snapshot
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'For CHECK_ROLLBACK: name of the snapshot. Null: it is another action.'
                             default: null
                       - type: record
                         name: CancelMove
@@ -4076,8 +4084,8 @@ components:
     guest.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
-      x-version: 5
-      x-derived-id: 1815792373
+      x-version: 6
+      x-derived-id: 1974086974
       schema:
         type: record
         name: GuestCommandsValue
@@ -4952,8 +4960,9 @@ components:
                       type: enum
                       name: GuestAction
                       doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button. DRIVES:
-                        insert the discs and add the disks of the specification. The others admit one viewer. SCREEN: to its
-                        screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
+                        insert the discs and add the disks of the specification. CHECK_ROLLBACK: say whether there is room
+                        for a rollback, and which disks the snapshot lacks. The others admit one viewer. SCREEN: to its screen.
+                        SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                       symbols:
                         - RESET
                         - POWER_BUTTON
@@ -4962,6 +4971,7 @@ components:
                         - SERIAL
                         - LOG
                         - USAGE
+                        - CHECK_ROLLBACK
                     doc: What is to be done.
                   - name: viewer
                     type:
@@ -4974,6 +4984,12 @@ components:
                       type: array
                       items: MachineDisk
                     doc: 'For DRIVES: those of the specification. Otherwise none.'
+                  - name: snapshot
+                    type:
+                      - 'null'
+                      - string
+                    doc: 'For CHECK_ROLLBACK: id of the snapshot. Null: it is another action.'
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     guest.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -6667,7 +6683,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1623348452
+      x-derived-id: 1404234464
       schema:
         type: record
         name: ClusterEventsValue
@@ -10531,7 +10547,8 @@ components:
                               type: enum
                               name: GuestAction
                               doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power button.
-                                DRIVES: insert the discs and add the disks of the specification. The others admit one viewer.
+                                DRIVES: insert the discs and add the disks of the specification. CHECK_ROLLBACK: say whether
+                                there is room for a rollback, and which disks the snapshot lacks. The others admit one viewer.
                                 SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log. USAGE: to its recent load.'
                               symbols:
                                 - RESET
@@ -10541,6 +10558,7 @@ components:
                                 - SERIAL
                                 - LOG
                                 - USAGE
+                                - CHECK_ROLLBACK
                             doc: What is to be done.
                           - name: viewer
                             type:
@@ -10553,6 +10571,12 @@ components:
                               type: array
                               items: MachineDisk
                             doc: 'For DRIVES: those of the specification. Otherwise none.'
+                          - name: snapshot
+                            type:
+                              - 'null'
+                              - string
+                            doc: 'For CHECK_ROLLBACK: id of the snapshot. Null: it is another action.'
+                            default: null
                       - type: record
                         name: MirrorChanged
                         doc: A machine's mirror is syncing, in sync, lost or off.
@@ -14775,7 +14799,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 2126706790
+      x-derived-id: 1398067120
       schema:
         type: record
         name: AuditJournalValue
@@ -18737,7 +18761,8 @@ components:
                                     type: enum
                                     name: GuestAction
                                     doc: 'What a node does to a running guest. RESET: reset it. POWER_BUTTON: press its power
-                                      button. DRIVES: insert the discs and add the disks of the specification. The others
+                                      button. DRIVES: insert the discs and add the disks of the specification. CHECK_ROLLBACK:
+                                      say whether there is room for a rollback, and which disks the snapshot lacks. The others
                                       admit one viewer. SCREEN: to its screen. SERIAL: to its serial line. LOG: to its log.
                                       USAGE: to its recent load.'
                                     symbols:
@@ -18748,6 +18773,7 @@ components:
                                       - SERIAL
                                       - LOG
                                       - USAGE
+                                      - CHECK_ROLLBACK
                                   doc: What is to be done.
                                 - name: viewer
                                   type:
@@ -18760,6 +18786,12 @@ components:
                                     type: array
                                     items: MachineDisk
                                   doc: 'For DRIVES: those of the specification. Otherwise none.'
+                                - name: snapshot
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'For CHECK_ROLLBACK: id of the snapshot. Null: it is another action.'
+                                  default: null
                             - type: record
                               name: MirrorChanged
                               doc: A machine's mirror is syncing, in sync, lost or off.

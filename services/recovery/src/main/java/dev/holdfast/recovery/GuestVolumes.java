@@ -1,6 +1,7 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -13,12 +14,19 @@ import java.util.Optional;
 /** The live volumes of this node, as starts find them. A guest is named by its storage name here. */
 public interface GuestVolumes {
 
-    /**
-     * Why a start cannot use a volume.
-     *
-     * @param nothingThere whether this node keeps nothing at all of the guest, so that it has certainly never run here
-     */
-    record Problem(String reason, boolean nothingThere) {}
+    /** Why a start cannot use a volume. */
+    record Problem(String reason, Kind kind) {
+
+        /** What follows from it. */
+        public enum Kind {
+            /** The start is tried again here. */
+            REFUSED,
+            /** The guest goes on from a copy. */
+            DAMAGED,
+            /** The same, unless it was its first start: this node keeps nothing at all of it, so it has never run here. */
+            NOTHING_THERE
+        }
+    }
 
     /** How volumes are kept here; never {@link VolumeKind#ANY}. */
     VolumeKind kept();
@@ -32,10 +40,20 @@ public interface GuestVolumes {
     }
 
     /** Puts a staged backup in the place of the live volume, if that is ordered. The log's order may be null. */
-    void replace(String guest, VolumeReplacement order) throws IOException;
+    void replace(GuestSpec guest, VolumeReplacement order) throws IOException;
 
-    /** Empty if the volume of a guest that has run before is there. */
-    Optional<Problem> missing(String guest) throws IOException;
+    /**
+     * Empty if a guest that has run before can start from its volume. It makes nothing that stays.
+     *
+     * @param isCopied whether the log knows of a replica
+     */
+    Optional<Problem> check(GuestSpec guest, boolean isCopied) throws IOException;
+
+    /** Whether a live volume is here, can be read and is not empty. Cheap if it is not. */
+    boolean holdsData(String guest) throws IOException;
+
+    /** If the live volume is empty now, that is no damage, whatever the snapshots up to that epoch hold. */
+    void acceptIfEmpty(String guest, long epoch) throws IOException;
 
     /**
      * Id of the snapshot that the live volume was made from by the promotion under that epoch. Every start has an epoch of its own:
@@ -59,6 +77,13 @@ public interface GuestVolumes {
 
     /** A machine writes no more; these are the blocks of a disk that it wrote since each mark. */
     default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
+
+    /**
+     * Says what a rollback to the snapshot of that id would keep. It changes nothing, and the guest may run.
+     *
+     * @throws IOException if the snapshot cannot be read, or there is no room
+     */
+    String checkRollback(GuestSpec guest, String snapshot) throws IOException;
 
     /** Carries out the rollback that a start names. The guest must not run. */
     void rollBack(GuestEvent.StartGuest start) throws IOException;

@@ -20,8 +20,8 @@ import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.process.ProcessIdentity;
-import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.recovery.GuestVolumes.Problem;
 import dev.holdfast.recovery.machine.MachineRun;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
@@ -68,6 +68,8 @@ final class GuestWorker implements AutoCloseable {
 
     private ProbeLoop probing;
     private StartedProgram program;
+    private volatile RunWatch watch;
+    private final ReturnPace returns = new ReturnPace();
     /** When the run that was probed last had answered last, by System.nanoTime; null if it never did. */
     private Long answered;
     /** Whether the last news of the probe was an answer or a refusal. */
@@ -79,9 +81,9 @@ final class GuestWorker implements AutoCloseable {
             GuardClient guard,
             FloorFile floors,
             RunningGuests running,
-            ReportWriter<GuestReport> reports,
+            Consumer<GuestReport> reports,
             Supplier<Duration> clock) {
-        this(guest, node, new ProcessTable.OfGuard(guard), floors, running, reports::file, clock,
+        this(guest, node, new ProcessTable.OfGuard(guard), floors, running, reports, clock,
                 Executors.newSingleThreadExecutor(Thread.ofPlatform().name("guest-" + guest).daemon().factory()),
                 CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
     }
@@ -131,6 +133,15 @@ final class GuestWorker implements AutoCloseable {
         thread.execute(() -> ended(epoch, exit));
     }
 
+    /** A volume is here and sound, and the log does not know it. */
+    void onVolumeReturned() {
+        unlessClosed(() -> {
+            if (duty.present() == null && returns.tryReport(clock.get())) {
+                reports.accept(duty.volumeChecked(null));
+            }
+        });
+    }
+
     private void launchAboveFloor(StartGuest order) throws IOException, InterruptedException {
         if (!order.spec().volume().isMetBy(node.volumes().kept())) {
             unready(order, false, "its volume is to be " + order.spec().volume() + ", and this node keeps volumes as "
@@ -141,15 +152,16 @@ final class GuestWorker implements AutoCloseable {
         if (order.replacement() != null && order.replacement().snapshot() != null) {
             node.volumes().rollBack(order);
         } else if (!order.newVolume()) {
-            node.volumes().replace(volume, order.replacement());
+            node.volumes().replace(order.spec(), order.replacement());
         }
-        Optional<GuestVolumes.Problem> problem =
-                order.newVolume() ? node.volumes().create(volume) : node.volumes().missing(volume);
+        Optional<Problem> problem = order.newVolume() ? node.volumes().create(volume) : check(order);
         if (problem.isPresent()) {
-            reports.accept(problem.get().nothingThere()
-                    ? duty.noVolume(order, problem.get().reason())
-                    : duty.notStarted(order, true, problem.get().reason()));
+            refuse(order, problem.get());
             return;
+        }
+        if (order.newVolume()) {
+            // Snapshots that are here are those of an earlier guest of that name.
+            node.volumes().acceptIfEmpty(volume, order.epoch() - 1);
         }
         Optional<String> older = age.refusal(order);
         if (older.isPresent()) {
@@ -183,6 +195,30 @@ final class GuestWorker implements AutoCloseable {
         }
     }
 
+    private Optional<Problem> check(StartGuest order) throws IOException {
+        boolean isCopied = node.known().apply(guest).filter(known -> !known.replicas().isEmpty()).isPresent();
+        return node.volumes().check(order.spec(), isCopied);
+    }
+
+    private void refuse(StartGuest order, Problem problem) {
+        reports.accept(switch (problem.kind()) {
+            case REFUSED -> duty.notStarted(order, true, problem.reason());
+            case DAMAGED -> duty.damaged(order, problem.reason());
+            case NOTHING_THERE -> duty.noVolume(order, problem.reason());
+        });
+    }
+
+    /** A disk that has failed makes any step of a start fail, also one before the check of the volume. */
+    private void unprepared(StartGuest order, IOException failure) {
+        Optional<Problem> damage = Optional.empty();
+        try {
+            damage = order.newVolume() ? damage : check(order).filter(problem -> problem.kind() == Problem.Kind.DAMAGED);
+        } catch (IOException unknown) {
+            LOG.warn("Cannot check the volume of guest {}: {}", guest, unknown.getMessage());
+        }
+        damage.ifPresentOrElse(found -> refuse(order, found), () -> runner.unprepared(order, failure.getMessage()));
+    }
+
     private void started(StartGuest order, long pid) {
         program = StartedProgram.of(order, node);
         GuestReport report = duty.started(order, pid);
@@ -198,6 +234,12 @@ final class GuestWorker implements AutoCloseable {
             return;
         }
         reports.accept(started);
+        watch = new RunWatch(order, node, program, returns, clock, damage -> unlessClosed(() -> {
+            if (duty.present() == order) {
+                reports.accept(duty.volumeChecked(damage));
+            }
+        }));
+        watch.begin();
         if (order.incoming() == null) {
             probe(order);
         } else {
@@ -286,6 +328,7 @@ final class GuestWorker implements AutoCloseable {
             return;
         }
         Exit exit = ended instanceof Answer.Given<Exit> given ? given.value() : null;
+        endWatching(!order.failing());
         runner.stopAnswered(order, refusal, order.reason() + ", " + program.ending(exit));
         program.close();
     }
@@ -293,7 +336,9 @@ final class GuestWorker implements AutoCloseable {
     private void ended(long epoch, Exit exit) {
         if (duty.present() != null && duty.present().epoch() == epoch) {
             endProbing();
-            duty.ended(epoch, program.ending(exit))
+            String ending = program.ending(exit);
+            endWatching(program.hasShutDown(exit));
+            duty.ended(epoch, ending)
                     .map(end -> end instanceof GuestReport.GuestStopped stopped && program.hasShutDown(exit)
                             ? stopped.afterShutdown() : end)
                     .ifPresent(this::ended);
@@ -308,6 +353,17 @@ final class GuestWorker implements AutoCloseable {
         answered = null;
     }
 
+    private void endWatching(boolean endedInOrder) {
+        RunWatch last = watch;
+        watch = null;
+        if (last != null) {
+            last.close();
+            if (endedInOrder) {
+                last.endedInOrder();
+            }
+        }
+    }
+
     private void endProbing() {
         if (probing != null) {
             answered = probing.silentFor().map(silent -> System.nanoTime() - silent.toNanos()).orElse(null);
@@ -319,6 +375,7 @@ final class GuestWorker implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        endWatching(false);
         endProbing();
         if (program != null) {
             program.close();
@@ -375,8 +432,8 @@ final class GuestWorker implements AutoCloseable {
         public void start(StartGuest order) {
             try {
                 launchAboveFloor(order);
-            } catch (IOException unprepared) {
-                runner.unprepared(order, unprepared.getMessage());
+            } catch (IOException failed) {
+                unprepared(order, failed);
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
             }

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.Reply;
@@ -20,9 +21,11 @@ import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,7 +61,9 @@ public final class RecoveryService implements AutoCloseable {
     private final GuardClient guard;
     private final Consumer<byte[], byte[]> consumer;
     private final TopicReader reader;
+    private final TopicWriter<GuestReport> topic;
     private final ReportWriter<GuestReport> reports;
+    private final ReturnWatch returns;
     private final RunningGuests running;
     private final FloorFile floors;
     private final Supplier<Duration> clock;
@@ -97,7 +102,9 @@ public final class RecoveryService implements AutoCloseable {
         this.guard = guard;
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);
-        this.reports = new ReportWriter<>(reports, GuestReport::guest, "guest-reports");
+        this.topic = reports;
+        this.reports = new ReportWriter<>(reports, GuestReport::guest, RecoveryService::subjectOf, "guest-reports");
+        this.returns = new ReturnWatch(node, guest -> worker(guest).onVolumeReturned());
         this.running = running;
         this.floors = new FloorFile(node.machine());
         this.clock = clock;
@@ -116,6 +123,11 @@ public final class RecoveryService implements AutoCloseable {
         consumer.seek(COMMANDS, from);
         loop.begin();
         sampling.scheduleWithFixedDelay(() -> actions.sampleUsage(guard), SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Begins to look for volumes that are back, of these guests as the log shows them by now. */
+    public void awaitVolumes(Supplier<Collection<GuestState>> guests) {
+        returns.begin(guests);
     }
 
     private void read() {
@@ -180,7 +192,18 @@ public final class RecoveryService implements AutoCloseable {
 
     private GuestWorker worker(String guest) {
         return workers.computeIfAbsent(
-                guest, name -> new GuestWorker(name, facts, guard, floors, running, reports, clock));
+                guest, name -> new GuestWorker(name, facts, guard, floors, running, this::file, clock));
+    }
+
+    /** A check of a volume is repeated, so only its newest report needs to wait for the log. */
+    private static Optional<String> subjectOf(GuestReport report) {
+        return report instanceof GuestReport.VolumeChecked ? Optional.of(report.guest()) : Optional.empty();
+    }
+
+    private void file(GuestReport report) {
+        if (!(report instanceof GuestReport.VolumeChecked) || topic.carries(report)) {
+            reports.file(report);
+        }
     }
 
     /** News of the guard: nothing of the guest is left. */
@@ -212,6 +235,7 @@ public final class RecoveryService implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        returns.close();
         sampling.shutdownNow();
         claims.shutdownNow();
         viewers.close();

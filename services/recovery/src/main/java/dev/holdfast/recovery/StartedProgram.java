@@ -4,8 +4,10 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.recovery.machine.DiskFault;
 import dev.holdfast.recovery.machine.MachineRun;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -38,6 +40,14 @@ public interface StartedProgram extends AutoCloseable {
     default Optional<String> standsStill() {
         return Optional.empty();
     }
+
+    /** What has lately failed of its requests to its drives. */
+    default List<DiskFault> faults() {
+        return List.of();
+    }
+
+    /** While its writes fail or hang, a machine is not given time to shut down. Any thread may say it. */
+    default void writesFail(boolean fail) {}
 
     /** Lets go of it, whether it runs or not. */
     @Override

@@ -1,6 +1,7 @@
 package dev.holdfast.recovery;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
@@ -13,7 +14,11 @@ import java.util.Optional;
  *
  * @param newest the newest snapshot that they hold; null for one that is as new as any copy
  */
-record PromotedVolumes(long epoch, Snapshot newest) implements GuestVolumes {
+record PromotedVolumes(long epoch, Snapshot newest, Path folder) implements GuestVolumes {
+
+    PromotedVolumes(long epoch, Snapshot newest) {
+        this(epoch, newest, Path.of(System.getProperty("java.io.tmpdir")));
+    }
 
     @Override
     public Optional<String> promoted(String guest, long asked) {
@@ -32,16 +37,24 @@ record PromotedVolumes(long epoch, Snapshot newest) implements GuestVolumes {
 
     @Override
     public Path live(String guest) {
-        return Path.of("/");
+        return folder;
     }
 
     @Override
-    public void replace(String guest, VolumeReplacement order) {}
+    public void replace(GuestSpec guest, VolumeReplacement order) {}
 
     @Override
-    public Optional<Problem> missing(String guest) {
+    public Optional<Problem> check(GuestSpec guest, boolean isCopied) {
         return Optional.empty();
     }
+
+    @Override
+    public boolean holdsData(String guest) {
+        return true;
+    }
+
+    @Override
+    public void acceptIfEmpty(String guest, long epoch) {}
 
     @Override
     public Optional<Problem> create(String guest) {
@@ -51,6 +64,11 @@ record PromotedVolumes(long epoch, Snapshot newest) implements GuestVolumes {
     @Override
     public void started(String guest) {
         // It has run before.
+    }
+
+    @Override
+    public String checkRollback(GuestSpec guest, String snapshot) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -2,8 +2,14 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.host.file.Damage;
+import dev.holdfast.qemu.command.MachineFiles;
+import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
@@ -59,17 +65,21 @@ final class LastIncrement {
     /**
      * Takes it and sends it, or reports that it could not.
      *
+     * @param known the guest as the log shows it; null if that was not read yet
      * @param mayRun whether a process of the guest may be there; asked again once the snapshot is taken, for one that was
      *     started meanwhile has written to what was read
      */
-    void carryOut(ReplicateFinal order, StartGuest heard, boolean machine, BooleanSupplier mayRun) throws InterruptedException {
+    void carryOut(ReplicateFinal order, StartGuest heard, GuestState known, BooleanSupplier mayRun) throws InterruptedException {
         String refusal = refusal(order, heard, mayRun.getAsBoolean());
         if (refusal != null) {
             notTaken(order, refusal);
             return;
         }
         try {
-            switch (take(order, machine)) {
+            MachineSpec machine = known == null ? null : known.spec().machine();
+            new ExpectedContent(driver, order.storageName())
+                    .require(MachineFiles.of(machine).all(), known != null && !known.replicas().isEmpty());
+            switch (take(order, machine != null)) {
                 case SnapshotOutcome.Dropped dropped -> notTaken(order, dropped.detail());
                 case SnapshotOutcome.Taken taken when mayRun.getAsBoolean() ->
                     notTaken(order, "it was started meanwhile");
@@ -77,6 +87,8 @@ final class LastIncrement {
                 case SnapshotOutcome.Taken taken when taken.leftOut() != null -> notTaken(order, taken.leftOut());
                 case SnapshotOutcome.Taken taken -> send(order, taken.snapshot().snapshot());
             }
+        } catch (Damage damage) {
+            notTaken(order, GuestReport.StartFailed.DAMAGED_VOLUME + damage.getMessage());
         } catch (IOException unreadable) {
             notTaken(order, unreadable.getMessage());
         }

@@ -4,10 +4,13 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.host.file.FolderInUse;
+import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.OwnedProcess.State;
 import dev.holdfast.replication.mirror.RunSnapshots;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;
+import dev.holdfast.storage.volume.RunningDisks;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.VolumeDriver;
@@ -71,6 +74,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private final Consumer<ReplicaReport> reports;
     private final Function<String, TargetFeed> feeds;
     private final Runnable retention;
+    private final FolderInUse folder;
     private final Map<String, TargetFeed> targets = new LinkedHashMap<>();
     private final Deque<String> asked = new ArrayDeque<>();
     /** Those of the mirror that wait for the next snapshot, and those that the one under way answers. */
@@ -110,6 +114,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         this.reports = reports;
         this.feeds = feeds;
         this.retention = retention;
+        this.folder = new FolderInUse(driver.livePath(volume()));
         this.suspended = start.incoming() != null;
         this.thread = Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
@@ -117,7 +122,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private void run() {
         try {
             if (awaitRunning()) {
-                // A start after a restore has just set the volume before it aside.
+                // A restore, a rollback or a promotion may just have set the volume before it aside.
                 new FoundBranches(owner, driver, reports).tellAll(volume());
                 // As long as it is not known to have ended: a guard that is silent once must not end its copies for ever.
                 for (Turn turn = awaitTurn(); turn != null && process.state() != State.DO_NOT_RUN; turn = awaitTurn()) {
@@ -151,6 +156,8 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         long looks = 0;
         while (!closedWithin(start.spec().machine() == null || ++looks > QUICK_LOOKS ? LOOK : QUICK_LOOK)) {
             if (!isSuspended() && process.state() == State.RUN) {
+                // The first look tells which folder and disks are its own.
+                damage();
                 trackDisks();
                 process.takeUp();
                 beginPlan();
@@ -221,6 +228,9 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     /** Takes one snapshot and offers it to the targets. */
     private void takeOne(String command) {
+        if (isDroppedForDamage(Duration.ZERO, command)) {
+            return;
+        }
         boolean paused = !driver.isAtomic();
         Pause pause = paused ? process.pause() : process.withoutPause();
         SnapshotOutcome outcome;
@@ -228,11 +238,15 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
             long sequence = driver.nextSequence(volume(), start.epoch());
             listener.before(sequence);
             outcome = driver.snapshot(new SnapshotRequest(
-                    volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock, pause,
+                    volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock,
+                    new CheckedPause(pause, () -> damage().isEmpty()),
                     paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
             dropped(Duration.ZERO, Failure.describe(unreadable), command);
+            return;
+        }
+        if (isDroppedForDamage(paused ? outcome.pause() : Duration.ZERO, command)) {
             return;
         }
         switch (outcome) {
@@ -248,6 +262,25 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
                     retention.run();
                 }
             }
+        }
+    }
+
+    /** Rule R12: what is left of a damaged volume must not take the place of good copies. */
+    private boolean isDroppedForDamage(Duration pause, String command) {
+        Optional<String> damage = damage();
+        damage.ifPresent(why -> dropped(pause, why, command));
+        return damage.isPresent();
+    }
+
+    /** Why the volume may not be the one that the guest writes to. */
+    private Optional<String> damage() {
+        try {
+            RunningDisks disks = process.disks();
+            MachineFiles files = MachineFiles.of(start.spec().machine());
+            folder.requirePresent(disks == null ? files.disks() : disks.files(), files.firmware());
+            return Optional.empty();
+        } catch (IOException damaged) {
+            return Optional.of(Failure.describe(damaged));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.VolumeOrder;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
@@ -187,11 +188,8 @@ final class OwnedRuns implements AutoCloseable {
             if (guest != null && guest.epoch() == order.epoch()) {
                 guest.endSchedule(UNDER_WAY);
             }
-            boolean machine = node.known()
-                    .apply(order.guest())
-                    .filter(state -> state.spec().machine() != null)
-                    .isPresent();
-            lastIncrement.carryOut(order, started.get(order.storageName()), machine, () -> mayRun(order));
+            GuestState state = node.known().apply(order.guest()).orElse(null);
+            lastIncrement.carryOut(order, started.get(order.storageName()), state, () -> mayRun(order));
             retention.onOwner(order.guest(), order.storageName());
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

@@ -15,6 +15,7 @@ import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -115,6 +116,18 @@ class LastIncrementTest {
         refusedWith("see 'schemas register')");
     }
 
+    @Test
+    void aVolumeThatLostItsFilesIsNotHandedOver() throws Exception {
+        Path row = Files.writeString(store.live().resolve("row"), "acknowledged");
+        store.snapshot(4, 7);
+        Files.delete(row);
+
+        carryOut(4, start(4));
+
+        refusedWith("is empty, but its newest snapshot has files");
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
     private void refusedWith(String reason) {
         assertThat(sent).isEmpty();
         assertThat(reports).singleElement().isInstanceOfSatisfying(ReplicaReport.ReplicationFailed.class, failed ->
@@ -123,7 +136,7 @@ class LastIncrementTest {
 
     private void carryOut(long epoch, StartGuest heard) throws InterruptedException {
         increment.carryOut(
-                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, false, runs::poll);
+                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, null, runs::poll);
     }
 
     private static StartGuest start(long epoch) {

@@ -14,6 +14,7 @@ import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,10 +44,12 @@ class OwnedGuestTest {
     private volatile OwnedProcess.State state = OwnedProcess.State.RUN;
     private final Semaphore takenUp = new Semaphore(0);
     private OwnedGuest guest;
+    private Store store;
+    private volatile Pause pause = Pause.NOT_RUNNING;
 
     @BeforeEach
     void begin() throws IOException {
-        Store store = Store.open(folder.resolve("a"));
+        store = Store.open(folder.resolve("a"));
         store.driver.create(Store.GUEST);
         SnapshotSender sender = (name, snapshot, target, progress) -> {
             sent.add(target + " " + snapshot.sequence());
@@ -65,7 +68,7 @@ class OwnedGuestTest {
 
             @Override
             public Pause pause() {
-                return Pause.NOT_RUNNING;
+                return pause;
             }
         };
         guest = new OwnedGuest(start(), OWNER, process, store.driver, now::get, reports::add,
@@ -222,6 +225,36 @@ class OwnedGuestTest {
         guest.hold(true);
 
         assertThat(takenUp.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void aFolderThatTookThePlaceOfItsVolumeIsNotCopied() throws Exception {
+        assertThat(takenUp.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        swapVolume();
+
+        guest.replicateNow("command-1");
+
+        assertThat(next(SnapshotDropped.class).reason()).contains(store.live() + " was replaced or unmounted");
+        assertThat(store.driver.snapshots(Store.GUEST)).isEmpty();
+    }
+
+    @Test
+    void aSnapshotDuringWhichTheVolumeWentAwayIsNotStored() throws Exception {
+        pause = _ -> {
+            swapVolume();
+            return () -> true;
+        };
+
+        guest.replicateNow("command-1");
+
+        assertThat(next(SnapshotDropped.class).reason()).contains("was replaced or unmounted");
+        assertThat(store.driver.snapshots(Store.GUEST)).isEmpty();
+        assertThat(sent).isEmpty();
+    }
+
+    private void swapVolume() throws IOException {
+        Files.move(store.live(), store.live().resolveSibling("away"));
+        Files.createDirectory(store.live());
     }
 
     private <R extends ReplicaReport> R next(Class<R> kind) throws InterruptedException {

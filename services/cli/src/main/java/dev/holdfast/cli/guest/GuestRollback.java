@@ -3,6 +3,7 @@ package dev.holdfast.cli.guest;
 import dev.holdfast.cli.terminal.Confirmation;
 import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.guest.RollbackRequest;
 import dev.holdfast.view.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "rollback",
         description = {
             "Restart a guest from one of its snapshots.",
-            "Its present data is kept as a branch. A stopped guest goes back at its next start."
+            "Its present data is kept as a branch. A disk that was added since keeps its data. A stopped guest goes back at its next start."
         },
         footer = {"  ./holdfast guest rollback shop before-update", "  ./holdfast guest rollback shop --cancel"})
 final class GuestRollback extends ChangingVerb {
@@ -36,11 +37,11 @@ final class GuestRollback extends ChangingVerb {
             throw Failure.badInput(
                     "give either a snapshot or --cancel. List them with './holdfast guest snapshots " + guest + "'");
         }
-        if (!cancel && !yes) {
-            Confirmation.require(
-                    guest + " goes back to snapshot " + name + ". What it wrote since is kept only as a branch.",
-                    "yes");
-        }
-        return ask(change, context -> context.operator().ask(new OperatorCommand.RollBack(guest, name)));
+        return ask(
+                change,
+                context -> cancel
+                        ? context.operator().ask(new OperatorCommand.RollBack(guest, null))
+                        : new RollbackRequest(context, guest, name)
+                                .run(yes ? context::say : effect -> Confirmation.require(effect, "yes")));
     }
 }

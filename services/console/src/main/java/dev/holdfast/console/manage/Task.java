@@ -42,7 +42,7 @@ public enum Task {
             Field.of("snapshot", "Name of the snapshot", "")),
     ROLL_BACK(
             "Roll back",
-            "The guest restarts from the snapshot. What it wrote since is kept only as a branch.",
+            "The guest restarts from the snapshot. What it wrote since is kept only as a branch. Newer disks keep their data.",
             Field.SNAPSHOTS),
     DELETE_SNAPSHOT("Delete a snapshot", "It is deleted on all nodes. That cannot be undone.", Field.SNAPSHOTS),
     END_MAINTENANCE("End its maintenance", "From then on it is restarted when it does not answer its probe."),

@@ -8,6 +8,7 @@ import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.GuestDeclaration;
 import dev.holdfast.operations.guest.GuestSnapshots;
 import dev.holdfast.operations.guest.MachineDrives;
+import dev.holdfast.operations.guest.RollbackRequest;
 import dev.holdfast.operations.imports.ImportAsGuest;
 import dev.holdfast.operations.imports.NewMachine;
 import dev.holdfast.operations.imports.TargetNode;
@@ -29,7 +30,7 @@ record TaskRun(OperationContext context, Request form) {
             case CREATE -> create();
             case IMPORT -> importMachine();
             case SNAPSHOT -> said(new GuestSnapshots(context, guest).take(value("snapshot"), false));
-            case ROLL_BACK -> ask(new OperatorCommand.RollBack(guest, value("snapshot")));
+            case ROLL_BACK -> said(new RollbackRequest(context, guest, value("snapshot")).run(context::say));
             case DELETE_SNAPSHOT -> ask(new OperatorCommand.DeleteSnapshot(guest, value("snapshot")));
             case END_MAINTENANCE -> ask(new OperatorCommand.EndGuestMaintenance(guest));
             case DISC ->

@@ -489,7 +489,7 @@ public sealed interface GuestEvent extends Event
     /** Do something to that run, at most once. The disks are those of the specification, if the action needs them. */
     record PerformAction(
             String guest, long epoch, String node, Incarnation incarnation, String command, String who, GuestAction action,
-            String viewer, List<MachineDisk> disks) implements GuestCommand {
+            String viewer, List<MachineDisk> disks, String snapshot) implements GuestCommand {
 
         public PerformAction {
             disks = List.copyOf(disks);

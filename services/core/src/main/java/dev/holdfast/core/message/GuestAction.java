@@ -8,7 +8,8 @@ public enum GuestAction {
     SCREEN("opens its screen"),
     SERIAL("opens its serial line"),
     LOG("reads its log"),
-    USAGE("looks at its usage");
+    USAGE("looks at its usage"),
+    CHECK_ROLLBACK("checks a rollback");
 
     private final String words;
 

@@ -156,8 +156,16 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** Start the guest from a named snapshot; without a name, cancel that. */
     public record RollBack(String guest, String name) implements SnapshotCommand {}
 
-    /** @param viewer SHA-256 of the viewer's public key; null if the action has no viewer */
-    public record RequestAction(String guest, GuestAction action, String viewer) implements GuestRequest {}
+    /**
+     * @param viewer SHA-256 of the viewer's public key; null if the action has no viewer
+     * @param snapshot name of the one to which a rollback is checked; null for any other action
+     */
+    public record RequestAction(String guest, GuestAction action, String viewer, String snapshot) implements GuestRequest {
+
+        public RequestAction(String guest, GuestAction action, String viewer) {
+            this(guest, action, viewer, null);
+        }
+    }
 
     /** What is asked about a guest's backups. It changes nothing of what runs where. */
     public sealed interface BackupCommand extends GuestRequest {}

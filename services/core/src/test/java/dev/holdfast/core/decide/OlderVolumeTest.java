@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.OperatorCommand.AcceptLoss;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.Replication.Branch;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
@@ -67,6 +69,21 @@ class OlderVolumeTest {
         assertThat(cluster.events(GuestEvent.VolumeSetAside.class)).hasSize(1);
         assertThat(cluster.db().replication().branches()).extracting(Branch::node, Branch::aside, Branch::epoch)
                 .containsExactly(tuple("b", "7-newer", 7L));
+        assertThat(cluster.db().liveCopies()).containsExactly("a");
+    }
+
+    @Test
+    void aVolumeThatAPromotionReplacedIsListedBesideTheLiveOneSinceRules4() {
+        Cluster cluster = Cluster.withDbOnA();
+        cluster.report(kept(cluster, "a", FoundBranch.replacedBy(7)));
+        assertThat(cluster.db().replication().branches()).isEmpty();
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+
+        cluster.report(kept(cluster, "a", FoundBranch.replacedBy(7)));
+        cluster.report(kept(cluster, "b", "7-changed"));
+
+        assertThat(cluster.db().replication().branches()).extracting(Branch::node, Branch::aside)
+                .containsExactly(tuple("a", "7-replaced"), tuple("b", "7-changed"));
         assertThat(cluster.db().liveCopies()).containsExactly("a");
     }
 

@@ -88,6 +88,7 @@ record Guests(
                 new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN,
                 new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS)));
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
+        service.awaitVolumes(() -> log.guests().values());
         // Alerts are sent by this service because no other may write that topic.
         TopicWriter<AlertReport> alertReports = new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoder());
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));

@@ -3,15 +3,21 @@ package dev.holdfast.node.service;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.encoding.SchemaIds;
+import dev.holdfast.host.file.Damage;
+import dev.holdfast.host.file.FolderCheck;
+import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.recovery.GuestVolumes;
+import dev.holdfast.recovery.GuestVolumes.Problem.Kind;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
@@ -20,10 +26,16 @@ import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
+import dev.holdfast.storage.zfs.LockedVolume;
 import dev.holdfast.storage.zfs.ZfsDriver;
+import dev.holdfast.storage.zfs.command.ZfsCommand;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +52,7 @@ final class Storage implements GuestVolumes {
     private static final int COMPLETE_COPIES = 2;
     /** The same for disks as images. */
     private static final int IMAGES = 5;
+    private static final Duration ZFS_ANSWERS_WITHIN = Duration.ofSeconds(60);
 
     private final VolumeDriver driver;
     private final VolumeKind kept;
@@ -88,16 +101,28 @@ final class Storage implements GuestVolumes {
     }
 
     @Override
-    public void replace(String guest, VolumeReplacement order) throws IOException {
-        new Replacement(volumes, dataset, guest).carryOut(driver, order);
+    public void replace(GuestSpec guest, VolumeReplacement order) throws IOException {
+        new Replacement(volumes, dataset, guest.storageName()).carryOut(driver, order, MachineFiles.of(guest.machine()).all());
+    }
+
+    @Override
+    public String checkRollback(GuestSpec guest, String snapshot) throws IOException {
+        List<String> kept = rollback(guest).check(snapshot, dataset.isEmpty());
+        return kept.isEmpty()
+                ? "There is room for the rollback"
+                : "There is room for the rollback. These files are not in the snapshot, and keep their present data: "
+                        + String.join(", ", kept);
+    }
+
+    private Rollback rollback(GuestSpec guest) {
+        return new Rollback(driver, guest.storageName(), MachineFiles.of(guest.machine()).all());
     }
 
     @Override
     public void rollBack(GuestEvent.StartGuest start) throws IOException {
         VolumeReplacement order = start.replacement();
         try {
-            new Rollback(driver, start.spec().storageName())
-                    .to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
+            rollback(start.spec()).to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
         } catch (IOException failed) {
             throw new IOException("cannot roll back to snapshot %s: %s. To start without it, run 'guest rollback %s --cancel'"
                     .formatted(order.backup(), Failure.describe(failed), start.guest()), failed);
@@ -105,10 +130,67 @@ final class Storage implements GuestVolumes {
     }
 
     @Override
-    public Optional<Problem> missing(String guest) throws IOException {
-        return driver.hasLive(guest)
-                ? driver.whyUnusable(guest).map(reason -> new Problem(reason, false))
-                : Optional.of(new Problem("there is no live volume at " + live(guest), driver.isUntouched(guest)));
+    public Optional<Problem> check(GuestSpec spec, boolean isCopied) throws IOException {
+        String guest = spec.storageName();
+        FolderCheck folder = new FolderCheck(live(guest));
+        try {
+            if (dataset.isEmpty() && !Files.notExists(live(guest))) {
+                // To the driver, a folder that cannot be read is not there.
+                folder.requireReadable();
+            }
+            if (!driver.hasLive(guest)) {
+                return Optional.of(new Problem(
+                        "there is no live volume at " + live(guest), isUntouched(guest) ? Kind.NOTHING_THERE : Kind.DAMAGED));
+            }
+            Optional<String> unusable = driver.whyUnusable(guest);
+            if (unusable.isPresent()) {
+                return Optional.of(new Problem(unusable.get(), lacksKey(guest) ? Kind.REFUSED : Kind.DAMAGED));
+            }
+            requireUsable(spec, folder, isCopied);
+            return Optional.empty();
+        } catch (Damage damage) {
+            return Optional.of(new Problem(damage.getMessage(), Kind.DAMAGED));
+        }
+    }
+
+    private void requireUsable(GuestSpec spec, FolderCheck folder, boolean isCopied) throws IOException {
+        List<String> files = MachineFiles.of(spec.machine()).all();
+        folder.requireRoom(spec.machine() == null && spec.runAs() == null);
+        folder.tryWriting();
+        new ExpectedContent(driver, spec.storageName()).require(files, isCopied);
+        for (String file : files) {
+            if (folder.find(file).filter(BasicFileAttributes::isRegularFile).isPresent()) {
+                folder.requireReadable(file);
+                folder.requireWritable(file);
+            }
+        }
+    }
+
+    private boolean isUntouched(String guest) throws IOException {
+        try {
+            return driver.isUntouched(guest);
+        } catch (UncheckedIOException unreadable) {
+            return false;
+        }
+    }
+
+    private boolean lacksKey(String guest) throws IOException {
+        return dataset.isPresent() && LockedVolume.isLocked(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset.get(), guest);
+    }
+
+    @Override
+    public boolean holdsData(String guest) throws IOException {
+        if (!Files.isDirectory(live(guest))) {
+            return false;
+        }
+        FolderCheck folder = new FolderCheck(live(guest));
+        folder.requireReadable();
+        return !folder.isEmpty() && driver.hasLive(guest);
+    }
+
+    @Override
+    public void acceptIfEmpty(String guest, long epoch) throws IOException {
+        new ExpectedContent(driver, guest).acceptIfEmpty(epoch);
     }
 
     /** A directory is promoted by copying it. ZFS needs no room for that, and the state of its pool is in the heartbeats. */
@@ -152,7 +234,7 @@ final class Storage implements GuestVolumes {
         StagedVolume staged = staged(guest);
         if (staged.stage() == StagedVolume.Stage.PARTIAL) {
             return Optional.of(new Problem("an import of its data is running here or was interrupted: 'guest import' resumes it, "
-                    + "or starts over with --anew; for a restore, run 'backup restore' again", false));
+                    + "or starts over with --anew; for a restore, run 'backup restore' again", Kind.REFUSED));
         }
         driver.create(guest);
         if (StagedVolume.isEmpty(live(guest))) {
@@ -162,12 +244,12 @@ final class Storage implements GuestVolumes {
                 staged.markNew(live(guest));
             }
         }
-        Optional<Problem> unusable = driver.whyUnusable(guest).map(reason -> new Problem(reason, false));
+        Optional<Problem> unusable = driver.whyUnusable(guest).map(reason -> new Problem(reason, Kind.REFUSED));
         return unusable.isPresent() || StagedVolume.isEmpty(live(guest)) || hasNotRun(staged, guest)
                 ? unusable
                 : Optional.of(new Problem("the volume of the new guest is not empty: " + live(guest)
                         + ". To begin empty, move its files away. To use a removed guest's data, remove this guest and add it"
-                        + " without --fresh", false));
+                        + " without --fresh", Kind.REFUSED));
     }
 
     /** Snapshots are taken of a guest that runs: they count if this node was cut off before it noted the start. */

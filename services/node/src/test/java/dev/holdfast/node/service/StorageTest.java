@@ -6,6 +6,8 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.SchemaIds;
@@ -32,6 +34,12 @@ class StorageTest {
 
     private static final String GUEST = "shop";
     private static final Incarnation LIFE = new Incarnation(1, 1);
+    static final GuestSpec PROGRAM = GuestSpec.builder()
+            .set(GuestSpec::name, GUEST)
+            .set(GuestSpec::command, List.of("run"))
+            .set(GuestSpec::port, 80)
+            .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+            .build();
 
     @TempDir
     private Path folder;
@@ -86,9 +94,9 @@ class StorageTest {
         staged.complete();
         new Replacement(storage.live(GUEST).getParent().getParent(), Optional.empty(), GUEST).order(3);
 
-        storage.replace(GUEST, null);
+        storage.replace(PROGRAM, null);
 
-        assertThat(storage.missing(GUEST)).isEmpty();
+        assertThat(storage.check(PROGRAM, false)).isEmpty();
 
         assertThat(storage.live(GUEST).resolve("row")).hasContent("restored");
         assertThat(storage.wentBack(GUEST, copy(3, 1))).isFalse();
@@ -139,7 +147,7 @@ class StorageTest {
         assertThat(staged.stage()).isEqualTo(StagedVolume.Stage.NOTHING);
         assertThat(storage.create(GUEST)).as("again, since the guard refused the first start").isEmpty();
         storage.started(GUEST);
-        assertThat(storage.missing(GUEST)).as("a later start").isEmpty();
+        assertThat(storage.check(PROGRAM, false)).as("a later start").isEmpty();
         assertThat(storage.live(GUEST).resolve("row")).hasContent("kept");
         assertThat(storage.create(GUEST)).as("for another guest of that name")
                 .map(Problem::reason).get().asString().contains("is not empty");
@@ -160,6 +168,10 @@ class StorageTest {
     }
 
     private Storage storage(Optional<String> dataset) throws IOException {
+        return storage(folder, dataset);
+    }
+
+    static Storage storage(Path folder, Optional<String> dataset) throws IOException {
         ClusterConfig cluster = new ClusterConfig("test", "AAAAAAAAAAAAAAAAAAAAAA", new Net("127.77"),
                 List.of("a", "b", "c"), "fast", Optional.empty(), dataset);
         return new Storage(new NodeConfig(cluster, "a"), new NodeFolder(folder.resolve("a")),

@@ -3,6 +3,7 @@ package dev.holdfast.qemu.command;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.file.Durable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -68,7 +69,8 @@ public final class Disks {
             // No block of it is taken before the machine writes it.
             empty.setLength(size);
         }
-        Files.move(whole, file);
+        Durable.sync(whole);
+        Durable.rename(whole, file);
     }
 
     private static void grow(Path file, long size) throws IOException {

@@ -71,6 +71,9 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         QemuCommand command = new QemuCommand(spec.storageName(), machine, new QemuCommand.Here(
                 qemu.path(), type, live, address, sockets, firmware, names), missingDiscs, generationId);
         List<String> arguments = Tpm.around(command.arguments(), machine, live, sockets);
+        if (machine.tpm()) {
+            Tpm.writeSynchronously(live);
+        }
         if (account != null && NativeCalls.effectiveUser() == 0) {
             disks.own(machine, firmware, account.user(), account.group());
         }

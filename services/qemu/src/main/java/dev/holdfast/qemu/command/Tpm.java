@@ -2,6 +2,7 @@ package dev.holdfast.qemu.command;
 
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.host.lookup.Lack;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
@@ -60,11 +61,23 @@ public final class Tpm {
             Files.createDirectory(
                     state, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
+        if (state.resolve(STATE).toFile().length() == 0) {
+            // A power cut during its first start may have left an empty state, which swtpm refuses.
+            Files.deleteIfExists(state.resolve(STATE));
+        }
         return Stream.concat(
                         Stream.of("/bin/sh", "-c", BESIDE, require(sockets), state, sockets.tpm())
                                 .map(Object::toString),
                         qemu.stream())
                 .toList();
+    }
+
+    /**
+     * swtpm renames a new state into place without a sync, so a power cut could leave an empty one. On ext4 and XFS, files in a
+     * folder with the attribute S are on the disk when their write returns (chattr(1)). ZFS keeps the order by itself.
+     */
+    static void writeSynchronously(Path volume) {
+        Command.of("chattr", "+S", volume.resolve(FOLDER).toString()).attempt();
     }
 
     /** Gives its state to the user that the machine runs as, never through a link. */

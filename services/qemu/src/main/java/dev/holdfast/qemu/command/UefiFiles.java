@@ -1,6 +1,7 @@
 package dev.holdfast.qemu.command;
 
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.lookup.Lack;
 import java.io.File;
 import java.io.IOException;
@@ -69,11 +70,12 @@ public record UefiFiles(Path code, Path variables) {
             Path code = Path.of(place.getFirst());
             Path empty = Path.of(place.getLast());
             if (Files.exists(code) && Files.exists(empty)) {
-                if (!Files.exists(variables)) {
+                if (!Files.exists(variables) || Files.size(variables) == 0) {
                     Path whole = variables.resolveSibling(variables.getFileName() + ".new");
                     Files.deleteIfExists(whole);
                     Files.copy(empty, whole);
-                    Files.move(whole, variables);
+                    Durable.sync(whole);
+                    Durable.rename(whole, variables);
                 }
                 // Code and variables are two parts of one chip: they belong together by their size.
                 if (Files.size(variables) == Files.size(empty)) {

@@ -16,6 +16,7 @@ public final class Monitor implements Closeable {
             // Its greeting. Until this command every other one is refused.
             qemu.read();
             qemu.write("{\"execute\":\"qmp_capabilities\"}");
+            stayAfterShutdown();
             askStatus();
         } catch (IOException gone) {
             qemu.close();
@@ -57,6 +58,12 @@ public final class Monitor implements Closeable {
         qemu.write("{\"execute\":\"quit\"}");
     }
 
+    /** Has it stand still, and then say so: by that answer, all that it wrote is in its files. */
+    public void pause() throws IOException {
+        qemu.write("{\"execute\":\"stop\"}");
+        askStatus();
+    }
+
     /** Has a machine run on that stands still. */
     public void goOn() throws IOException {
         qemu.write("{\"execute\":\"cont\"}");
@@ -68,7 +75,7 @@ public final class Monitor implements Closeable {
     }
 
     /** QEMU then stays when its system has shut down, until it is told to quit. */
-    public void stayAfterShutdown() throws IOException {
+    private void stayAfterShutdown() throws IOException {
         qemu.write("{\"execute\":\"set-action\",\"arguments\":{\"shutdown\":\"pause\"}}");
     }
 

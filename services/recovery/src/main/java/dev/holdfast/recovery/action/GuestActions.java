@@ -91,6 +91,14 @@ public final class GuestActions {
                 viewers.expect(
                         order.viewer(),
                         viewer -> viewer.out().write(usage.lines(order.guest()).getBytes(StandardCharsets.UTF_8)));
+            case CHECK_ROLLBACK ->
+                node.volumes()
+                        .checkRollback(
+                                node.known()
+                                        .apply(order.guest())
+                                        .orElseThrow(() -> new IOException("ask again in a moment"))
+                                        .spec(),
+                                order.snapshot());
             case RESET, POWER_BUTTON, DRIVES -> operate(order, sockets);
         };
     }

@@ -12,7 +12,8 @@ final class Ending {
     void hear(QemuMessage message) {
         switch (message.event().orElse("")) {
             case "GUEST_PANICKED" -> panicked = true;
-            case "SHUTDOWN" -> shutdown = message.text("reason").orElse("unknown");
+            // QEMU stays after the first, and says it once more when it is told to quit.
+            case "SHUTDOWN" -> shutdown = shutdown.isEmpty() ? message.text("reason").orElse("unknown") : shutdown;
             default -> { }
         }
     }

@@ -15,6 +15,8 @@ final class FullDisk {
 
     private static final String REASON = "the disk of its node is full, so it is paused until there is free space";
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
+    /** After so many tries in a row, the lack of room is not one of a moment. */
+    private static final int LASTING_TRIES = 5;
 
     private final String guest;
     private final Runnable goOn;
@@ -22,6 +24,7 @@ final class FullDisk {
     private boolean stands;
     private boolean isHeld;
     private boolean isClosed;
+    private int tries;
 
     /** @param goOn tells QEMU to */
     FullDisk(String guest, Runnable goOn) {
@@ -56,6 +59,7 @@ final class FullDisk {
 
     private synchronized boolean tryAgain() {
         stands = isHeld;
+        tries = stands ? tries + 1 : 0;
         if (isHeld && !isClosed) {
             isHeld = false;
             goOn.run();
@@ -66,6 +70,11 @@ final class FullDisk {
     /** Why it stands still; empty if it does not. */
     synchronized Optional<String> reason() {
         return stands ? Optional.of(REASON) : Optional.empty();
+    }
+
+    /** Whether it has stood still for about ten seconds. */
+    synchronized boolean lasts() {
+        return tries >= LASTING_TRIES;
     }
 
     /** It has ended, or somebody else follows it. */

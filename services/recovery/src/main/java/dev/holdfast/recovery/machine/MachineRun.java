@@ -12,6 +12,7 @@ import dev.holdfast.recovery.probe.MachineSigns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,8 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     /** A system that is still booting, or shows a dialog, swallows the power button. */
     private static final Duration PRESS_AGAIN = Duration.ofSeconds(5);
     private static final Duration PLUG_PULLED = Duration.ofSeconds(2);
+    /** To stand still, and for what is done before its end. */
+    private static final Duration PAUSED = Duration.ofSeconds(8);
     /** Its last event may be read after the guard has seen its end. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
@@ -53,6 +56,9 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     private final FullDisk disk;
     private volatile String asked;
     private volatile boolean announced;
+    private volatile boolean writesFail;
+    private volatile boolean isBeingCut;
+    private final DiskErrors errors = new DiskErrors(System::nanoTime);
     private final DiskCounters counters = new DiskCounters();
     private final long followedAt = System.nanoTime();
     private final AtomicInteger resets = new AtomicInteger();
@@ -65,7 +71,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
 
     /**
      * @param incoming whether it waits for the source of a live migration, or did
-     * @param beforeEnd runs when it has shut down as it was asked to, while QEMU is still there
+     * @param beforeEnd runs when it writes no more, while QEMU is still there; not if it is killed, or its writes fail
      */
     public MachineRun(String guest, MachineSockets sockets, boolean incoming, Runnable beforeEnd) {
         this.beforeEnd = beforeEnd;
@@ -113,7 +119,13 @@ public final class MachineRun implements StartedProgram, MachineSigns {
                 }
             }
             case "RESET" -> reset(message.text("reason").orElse(""));
-            case "BLOCK_IO_ERROR" -> message.text("action").filter("stop"::equals).ifPresent(held -> disk.held());
+            case "BLOCK_IO_ERROR" -> {
+                if (message.text("action").orElse("").equals("stop")) {
+                    disk.held();
+                } else {
+                    errors.hear(message);
+                }
+            }
             case "RESUME" -> {
                 disk.goesOn();
                 runs.complete(null);
@@ -146,8 +158,10 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     private void found(String status) {
         if (status.equals("running")) {
             runs.complete(null);
-        } else if (status.equals("shutdown") || status.equals("guest-panicked")) {
+        } else if (status.equals("shutdown") || status.equals("guest-panicked") || isBeingCut && status.equals("paused")) {
             beforeEnd.run();
+            pullPlug();
+        } else if (isBeingCut) {
             pullPlug();
         } else if (status.equals("io-error")) {
             disk.held();
@@ -165,18 +179,19 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         }
         long begun = System.nanoTime();
         try {
-            while (left(begun, grace) > 0 && ended.getCount() > 0) {
-                pressPowerButton();
-                await(Math.min(left(begun, grace), PRESS_AGAIN.toNanos()));
+            while (left(begun, grace) > 0 && isAwaited()) {
+                tell("the power button", Monitor::powerButton);
+                awaitShutdown(Math.min(left(begun, grace), PRESS_AGAIN.toNanos()));
             }
-            Duration took = since(begun);
             if (ended.getCount() == 0) {
-                asked = "it shut down cleanly within " + DurationText.of(took);
+                asked = "it shut down cleanly within " + DurationText.of(since(begun));
+            } else if (writesFail) {
+                asked = "its power was cut at once, because its volume is damaged";
+                LOG.warn("{}: {}", guest, asked);
             } else {
                 asked = "it did not shut down within " + DurationText.of(grace) + " of the power button, and its power was cut";
                 LOG.warn("{}: {}", guest, asked);
-                pullPlug();
-                await(PLUG_PULLED.toNanos());
+                cutPower();
             }
         } catch (InterruptedException serviceEnds) {
             // The machine runs on, and whoever takes this service's place is asked again.
@@ -194,11 +209,29 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         ended.await(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private void pressPowerButton() {
-        tell("the power button", qemu -> {
-            qemu.stayAfterShutdown();
-            qemu.powerButton();
-        });
+    private boolean isAwaited() {
+        return ended.getCount() > 0 && !writesFail;
+    }
+
+    private void awaitShutdown(long nanos) throws InterruptedException {
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < nanos && isAwaited()) {
+            await(LOOK.toNanos());
+        }
+    }
+
+    /** It is paused first, so that what it wrote can be noted. The plug is pulled when it says that it stands still. */
+    private void cutPower() throws InterruptedException {
+        isBeingCut = true;
+        disk.close();
+        if (monitor != null) {
+            tell("the command to pause", Monitor::pause);
+            await(PAUSED.toNanos());
+        }
+        if (ended.getCount() > 0) {
+            pullPlug();
+            await(PLUG_PULLED.toNanos());
+        }
     }
 
     private void pullPlug() {
@@ -246,6 +279,16 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     @Override
     public Optional<String> standsStill() {
         return disk.reason();
+    }
+
+    @Override
+    public List<DiskFault> faults() {
+        return disk.lasts() ? List.of(new DiskFault(DiskFault.Kind.FULL, "", "No space left on device")) : errors.recent();
+    }
+
+    @Override
+    public void writesFail(boolean fail) {
+        writesFail = fail;
     }
 
     @Override

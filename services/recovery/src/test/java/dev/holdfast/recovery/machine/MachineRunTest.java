@@ -19,6 +19,7 @@ import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
 import java.io.IOException;
@@ -67,6 +68,7 @@ class MachineRunTest {
     private Process qemu;
     private MachineRun run;
     private PauseLog pauses;
+    private volatile String statusBeforeEnd;
     private final BlockingQueue<ProbeNews> news = new LinkedBlockingQueue<>();
 
     @BeforeAll
@@ -97,7 +99,7 @@ class MachineRunTest {
         MachineProgram program = MachineProgram.of(spec(), volume, ADDRESS, sockets, "test");
         qemu = new ProcessBuilder(program.command()).redirectErrorStream(true)
                 .redirectOutput(node.resolve("qemu.log").toFile()).start();
-        run = new MachineRun("shop", sockets);
+        run = new MachineRun("shop", sockets, false, this::noteStatus);
         pauses = new PauseLog(node, "shop", 1);
     }
 
@@ -142,6 +144,25 @@ class MachineRunTest {
 
         assertThat(run.ending(null))
                 .isEqualTo("it did not shut down within 2 s of the power button, and its power was cut");
+        assertThat(statusBeforeEnd).isEqualTo("paused");
+    }
+
+    @Test
+    void oneWhoseWritesFailIsCutOffWithoutItsGrace() {
+        run.writesFail(true);
+
+        run.end(BOOTS_WITHIN, this::kill);
+
+        assertThat(run.ending(null)).isEqualTo("its power was cut at once, because its volume is damaged");
+        assertThat(statusBeforeEnd).isNull();
+    }
+
+    private void noteStatus() {
+        try (MonitorDialog monitor = new MonitorDialog(sockets.copies(), BOOTS_WITHIN)) {
+            statusBeforeEnd = monitor.ask("query-status", "{}").text("status").orElseThrow();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     @Test
@@ -220,6 +241,7 @@ class MachineRunTest {
         assertThat(qemu.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(run.ending(Exit.ofShellStatus(qemu.exitValue()))).startsWith("it was shut down from inside");
         assertThat(run.hasShutDown(Exit.ofShellStatus(qemu.exitValue()))).isTrue();
+        assertThat(statusBeforeEnd).isEqualTo("shutdown");
     }
 
     private Answer<Exit> kill(Duration grace) {

@@ -2,6 +2,7 @@ package dev.holdfast.storage.promotion;
 
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
@@ -141,7 +142,7 @@ public final class Promotion {
             return Optional.empty();
         }
         Divergence divergence = driver.divergence(command.guest(), snapshot.id());
-        return Optional.of(driver.setAside(command.guest(), command.epoch() + "-replaced", divergence));
+        return Optional.of(driver.setAside(command.guest(), FoundBranch.replacedBy(command.epoch()), divergence));
     }
 
     private static Outcome refused(Reason reason, String detail) {

@@ -3,6 +3,8 @@ package dev.holdfast.storage.staging;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.storage.promotion.ExpectedContent;
+import dev.holdfast.storage.promotion.KeptFiles;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,38 +78,49 @@ public final class Replacement {
      * Does what was ordered, if anything. It can run again after a cut at any step. The guest must not run.
      *
      * @param logged the order on the log; null for none
+     * @param files of its machine: those that the staged data lacks keep their data
      */
-    public void carryOut(VolumeDriver driver, VolumeReplacement logged) throws IOException {
+    public void carryOut(VolumeDriver driver, VolumeReplacement logged, List<String> files) throws IOException {
+        KeptFiles kept = new KeptFiles(driver, guest);
         Long epoch = names(logged) ? Long.valueOf(logged.epoch()) : read(order).orElse(null);
         if (epoch == null) {
+            kept.copyBack();
             return;
         }
         boolean isVoid =
                 driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
         if (!isVoid && staged.stage() == StagedVolume.Stage.WHOLE) {
             AtomicFile.replace(done, epoch.toString());
-            exchange(driver);
+            exchange(driver, files);
+            new ExpectedContent(driver, guest).acceptIfEmpty(epoch);
         }
         if (driver.hasLive(guest)) {
             // Mounts a dataset that has just been renamed.
             driver.create(guest);
             staged.started();
         }
+        kept.copyBack();
         withdraw();
+    }
+
+    /** The same for a program. */
+    public void carryOut(VolumeDriver driver, VolumeReplacement logged) throws IOException {
+        carryOut(driver, logged, List.of());
     }
 
     private boolean names(VolumeReplacement logged) throws IOException {
         return logged != null && Files.exists(label) && Files.readString(label).equals(logged.label());
     }
 
-    private void exchange(VolumeDriver driver) throws IOException {
+    private void exchange(VolumeDriver driver, List<String> files) throws IOException {
         // An unmounted dataset looks empty.
         driver.create(guest);
         if (!StagedVolume.isEmpty(driver.livePath(guest)) || hasSnapshotsInside()) {
-            driver.setAside(guest, BRANCH, driver.divergence(guest, ""));
+            new KeptFiles(driver, guest).setAside(BRANCH, files);
             driver.create(guest);
         }
         staged.takeOver(driver.livePath(guest));
+        driver.create(guest);
     }
 
     /** ZFS keeps snapshots in the dataset, and does not destroy it then, even if it is empty. */

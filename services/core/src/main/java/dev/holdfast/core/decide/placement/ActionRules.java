@@ -10,9 +10,11 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.NamedSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -49,12 +51,19 @@ public final class ActionRules {
                         request.action().hasViewer() ? request.viewer() : null,
                         request.action() == GuestAction.DRIVES
                                 ? guest.spec().machine().disks()
-                                : List.of()));
+                                : List.of(),
+                        request.action() == GuestAction.CHECK_ROLLBACK
+                                ? snapshot(guest, request).orElseThrow()
+                                : null));
         return Optional.empty();
     }
 
     private static Reason refusal(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
-        if (guest.spec().machine() == null && request.action() != GuestAction.LOG) {
+        if (request.action() == GuestAction.CHECK_ROLLBACK
+                && snapshot(guest, request).isEmpty()) {
+            return SnapshotRules.unknown(guest, String.valueOf(request.snapshot()));
+        }
+        if (guest.spec().machine() == null && needsMachine(request.action())) {
             return Reason.of("not-a-machine", "%s is not a virtual machine", guest.name());
         }
         if (request.action().hasViewer()
@@ -75,14 +84,22 @@ public final class ActionRules {
                         state.node(runner.node()).liveness().word());
     }
 
-    /** The log of a guest that does not run is where it was started last. */
+    private static boolean needsMachine(GuestAction action) {
+        return action != GuestAction.LOG && action != GuestAction.CHECK_ROLLBACK;
+    }
+
+    private static Optional<String> snapshot(GuestState guest, OperatorCommand.RequestAction request) {
+        return guest.snapshot(request.snapshot()).map(NamedSnapshot::snapshot).map(Snapshot::id);
+    }
+
+    /** The log and the volume of a guest that does not run are where it was started last. */
     private static Runner runner(ClusterState state, GuestState guest, GuestAction action) {
         if (!guest.runners().isEmpty()) {
             return guest.isPassiveOn(guest.runners().getLast().node())
                     ? guest.runners().getFirst()
                     : guest.runners().getLast();
         }
-        if (action != GuestAction.LOG || guest.discharged().isEmpty()) {
+        if (needsMachine(action) || guest.discharged().isEmpty()) {
             return null;
         }
         Runner last = guest.discharged().getLast().runner();

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.StorageFold;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
@@ -58,6 +59,7 @@ public final class ReplicaReports {
     private static void onSetAside(Turn turn, GuestState guest, ReplicaReport.SetAsideDone done) {
         String answered = done.incarnation() + "/" + done.epoch();
         boolean found = FoundBranch.isOne(done.aside())
+                && (turn.state().hasRules(RulesVersion.V4) || !FoundBranch.isDisplaced(done.aside()))
                 && (FoundBranch.isOfRestore(done.aside()) || !guest.liveCopies().contains(done.node()))
                 && !isKnown(guest, done.node(), done.aside());
         if (found || answered.equals(guest.asideAsked().get(done.node()))) {

@@ -186,7 +186,7 @@ public final class SnapshotRules {
 
     private static Answer delete(Turn turn, GuestState guest, String name, String who) {
         if (guest.snapshot(name).isEmpty()) {
-            return unknown(guest, name);
+            return Answer.no(unknown(guest, name));
         }
         if (guest.rollback().filter(name::equals).isPresent()) {
             return Answer.no(Reason.of(
@@ -210,7 +210,7 @@ public final class SnapshotRules {
         NamedSnapshot wanted =
                 guest.snapshot(name).filter(NamedSnapshot::isTaken).orElse(null);
         if (wanted == null) {
-            return unknown(guest, name);
+            return Answer.no(unknown(guest, name));
         }
         Reason obstacle = obstacle(turn.state(), guest);
         if (obstacle != null) {
@@ -292,8 +292,8 @@ public final class SnapshotRules {
                 guest.name()));
     }
 
-    private static Answer unknown(GuestState guest, String name) {
-        return Answer.no(Reason.of(
+    static Reason unknown(GuestState guest, String name) {
+        return Reason.of(
                 "no-such-snapshot",
                 "%s has no snapshot '%s'; its snapshots are %s",
                 guest.name(),
@@ -301,6 +301,6 @@ public final class SnapshotRules {
                 guest.snapshots().stream()
                         .filter(NamedSnapshot::isTaken)
                         .map(NamedSnapshot::name)
-                        .toList()));
+                        .toList());
     }
 }

@@ -64,6 +64,18 @@ class SnapshotRulesTest {
     }
 
     @Test
+    void theCheckOfARollbackNamesTheSnapshotToItsNodeAndStopsNothing() {
+        Snapshot taken = take("good", false, "b");
+
+        cluster.ask(new OperatorCommand.RequestAction("db", GuestAction.CHECK_ROLLBACK, null, "good"));
+
+        assertThat(cluster.last(GuestEvent.PerformAction.class).snapshot()).isEqualTo(taken.id());
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
+        assertThat(refused(new OperatorCommand.RequestAction("db", GuestAction.CHECK_ROLLBACK, null)))
+                .contains("its snapshots are [good]");
+    }
+
+    @Test
     void aRollbackThatCouldNotHappenStopsNothing() {
         take("alone", false);
         cluster.crashUntilFenced("a");
