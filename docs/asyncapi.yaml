@@ -10980,7 +10980,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1784488822
+      x-derived-id: 1390404474
       schema:
         type: record
         name: ClusterStateValue
@@ -14792,6 +14792,13 @@ components:
                           - name: mirrorTried
                             type: boolean
                             doc: Whether its mirror was to be promoted since its last run.
+                          - name: accepted
+                            type:
+                              - 'null'
+                              - Snapshot
+                            doc: 'The replica that was ordered on a person''s word, which then covers no older one. Null:
+                              none.'
+                            default: null
                     doc: 'Which of its volumes can be trusted. Null: all.'
                     default: null
             doc: 'What is said: one of the records this topic carries.'

@@ -38,6 +38,7 @@ final class VolumeFold {
             case GuestEvent.PromoteReplica order -> promoting(edit, order);
             case GuestEvent.VolumeSetAside done
             when !FoundBranch.isOfRestore(done.aside()) -> replaced(edit, done.node());
+            case GuestEvent.LossAccepted _ -> edit.volumes = edit.volumes.withAccepted(null);
             case GuestEvent.NeverStarted never -> replaced(edit, never.node());
             // A person who asks for a start may have mended the volume.
             case GuestEvent.GuestRequested _
@@ -111,12 +112,15 @@ final class VolumeFold {
             edit.replicas = Sorted.with(edit.replicas, edit.finalSnapshot.owner(), edit.finalSnapshot);
         }
         replaced(edit, runner.node());
-        edit.volumes = edit.volumes.withCrashed(false).withMirrorTried(false);
+        edit.volumes = edit.volumes.withCrashed(false).withMirrorTried(false).withAccepted(null);
     }
 
     private static void promoting(GuestEdit edit, GuestEvent.PromoteReplica order) {
         replaced(edit, order.node());
         edit.volumes = edit.volumes.withMirrorTried(edit.volumes.mirrorTried() || order.mirror() != null);
+        if (edit.lossAccepted && edit.volumes.accepted() == null && order.mirror() == null) {
+            edit.volumes = edit.volumes.withAccepted(order.minimum());
+        }
         PreviousCopy previous = edit.volumes.previous();
         if (previous != null) {
             boolean isChosen = order.mirror() != null && order.mirror().epoch() < edit.lastWriter.epoch();

@@ -226,6 +226,22 @@ public record GuestState(
         return volumes.damaged().containsKey(node);
     }
 
+    /** Whether a person has accepted a loss, and no replica has been chosen for that yet. */
+    public boolean acceptsAnyLoss() {
+        return lossAccepted && volumes.accepted() == null;
+    }
+
+    /** Whether a person has accepted the loss of all that is newer than this replica. */
+    public boolean acceptsLossAfter(Snapshot replica) {
+        return acceptsAnyLoss() || lossAccepted && replica.isAtLeast(volumes.accepted());
+    }
+
+    /** Whether its volume on that node is damaged, and could still be started from if it returned. */
+    public boolean awaitsVolumeOn(String node) {
+        return isDamagedOn(node)
+                && (hasNewestVolumeOn(node) || volumes.previous() != null && volumes.previous().isVolumeOn(node) && !asideAsked.containsKey(node));
+    }
+
     public Optional<Migration> openMigration() {
         return Optional.ofNullable(migration).filter(last -> last.stage() != Migration.Stage.ENDED);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.message.Snapshot;
 import java.util.Map;
 
 /**
@@ -9,10 +10,12 @@ import java.util.Map;
  * @param previous null for none; see {@link GuestState#previousCopy}
  * @param crashed whether its last run ended without an orderly stop, so that nobody knows which blocks it wrote
  * @param mirrorTried whether its mirror was to be promoted since its last run
+ * @param accepted the replica that was ordered on a person's word, which then covers no older one; null for none
  */
-public record VolumeStatus(Map<String, String> damaged, PreviousCopy previous, boolean crashed, boolean mirrorTried) {
+public record VolumeStatus(
+        Map<String, String> damaged, PreviousCopy previous, boolean crashed, boolean mirrorTried, Snapshot accepted) {
 
-    public static final VolumeStatus NONE = new VolumeStatus(Map.of(), null, false, false);
+    public static final VolumeStatus NONE = new VolumeStatus(Map.of(), null, false, false, null);
 
     public VolumeStatus {
         damaged = Sorted.map(damaged);
@@ -24,18 +27,23 @@ public record VolumeStatus(Map<String, String> damaged, PreviousCopy previous, b
                 reason == null ? Sorted.without(damaged, node) : Sorted.with(damaged, node, reason),
                 previous,
                 crashed,
-                mirrorTried);
+                mirrorTried,
+                accepted);
     }
 
     public VolumeStatus withPrevious(PreviousCopy copy) {
-        return new VolumeStatus(damaged, copy, crashed, mirrorTried);
+        return new VolumeStatus(damaged, copy, crashed, mirrorTried, accepted);
     }
 
     public VolumeStatus withCrashed(boolean hasCrashed) {
-        return new VolumeStatus(damaged, previous, hasCrashed, mirrorTried);
+        return new VolumeStatus(damaged, previous, hasCrashed, mirrorTried, accepted);
     }
 
     public VolumeStatus withMirrorTried(boolean wasTried) {
-        return new VolumeStatus(damaged, previous, crashed, wasTried);
+        return new VolumeStatus(damaged, previous, crashed, wasTried, accepted);
+    }
+
+    public VolumeStatus withAccepted(Snapshot replica) {
+        return new VolumeStatus(damaged, previous, crashed, mirrorTried, replica);
     }
 }

@@ -7,8 +7,10 @@ import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -31,7 +33,20 @@ final class DamageRules {
                 && !guest.discharged().isEmpty()
                 && guest.discharged().getLast().runner().epoch() == failed.epoch();
         if (isLastAttempt && guest.lastWriter() != null && guest.liveCopies().contains(failed.node())) {
-            record(turn, guest, failed, failed.damage());
+            record(turn, guest, failed.node(), failed.incarnation(), failed.damage());
+        }
+    }
+
+    /** A guest that has to move is not started first, so the failure of its last increment is the first word of the damage. */
+    static void onFailedMove(Turn turn, GuestState guest, ReplicaReport.ReplicationFailed failed) {
+        String prefix = GuestReport.StartFailed.DAMAGED_VOLUME;
+        if (failed.reason().startsWith(prefix) && guest.hasNewestVolumeOn(failed.node())) {
+            record(
+                    turn,
+                    guest,
+                    failed.node(),
+                    failed.incarnation(),
+                    failed.reason().substring(prefix.length()));
         }
     }
 
@@ -40,32 +55,30 @@ final class DamageRules {
             onReturn(turn, guest, check);
         } else if (guest.runners().contains(new Runner(check.node(), check.incarnation(), check.epoch()))
                 && guest.lastWriter().epoch() == check.epoch()) {
-            record(turn, guest, check, check.damage());
+            record(turn, guest, check.node(), check.incarnation(), check.damage());
         }
     }
 
-    private static void record(Turn turn, GuestState guest, GuestReport report, String damage) {
-        if (isHeard(turn.state(), report) && !guest.isDamagedOn(report.node())) {
-            turn.decide(
-                    Rule.OWN_REPORT,
-                    new VolumeEvent.VolumeDamaged(guest.name(), report.node(), StoredText.masked(damage)));
+    private static void record(Turn turn, GuestState guest, String node, Incarnation incarnation, String damage) {
+        if (isHeard(turn.state(), node, incarnation) && !guest.isDamagedOn(node)) {
+            turn.decide(Rule.OWN_REPORT, new VolumeEvent.VolumeDamaged(guest.name(), node, StoredText.masked(damage)));
         }
     }
 
     /** A volume that was missing when it was to be set aside is unknown to the log. It is listed, and so becomes a branch. */
     private static void onReturn(Turn turn, GuestState guest, GuestReport.VolumeChecked check) {
         String node = check.node();
-        boolean isMended = guest.hasNewestVolumeOn(node) && guest.isDamagedOn(node);
+        boolean isMended = guest.awaitsVolumeOn(node);
         boolean isUnknown = !guest.liveCopies().contains(node)
                 && guest.phase() instanceof GuestPhase.Running
                 && !guest.lastWriter().node().equals(node);
-        if (isHeard(turn.state(), check) && (isMended || isUnknown)) {
+        if (isHeard(turn.state(), node, check.incarnation()) && (isMended || isUnknown)) {
             turn.decide(Rule.OWN_REPORT, new VolumeEvent.VolumeReturned(guest.name(), node));
         }
     }
 
-    private static boolean isHeard(ClusterState state, GuestReport report) {
-        return state.hasRules(RulesVersion.V4) && state.node(report.node()).isActing(report.incarnation());
+    private static boolean isHeard(ClusterState state, String node, Incarnation incarnation) {
+        return state.hasRules(RulesVersion.V4) && state.node(node).isActing(incarnation);
     }
 
     /** Stops a guest that runs on a damaged volume, if another node can go on without a person's word. */

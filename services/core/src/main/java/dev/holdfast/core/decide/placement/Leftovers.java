@@ -53,9 +53,10 @@ final class Leftovers {
 
     /** Until the present run has a replica, what a live migration or a mirrored run left is the newest second copy. */
     private static boolean isStillNeeded(ClusterState state, GuestState guest, Runner runner, String node) {
-        if (guest.isDamagedOn(node)) {
-            return guest.phase() instanceof GuestPhase.Running running
-                    && !running.since().hasPassed(DAMAGE_STAYS, state.nodes());
+        if (guest.isDamagedOn(node)
+                && guest.phase() instanceof GuestPhase.Running running
+                && !running.since().hasPassed(DAMAGE_STAYS, state.nodes())) {
+            return true;
         }
         boolean isSecondCopy = guest.surplus().containsKey(node)
                 || guest.previousCopy().filter(copy -> copy.isVolumeOn(node)).isPresent();

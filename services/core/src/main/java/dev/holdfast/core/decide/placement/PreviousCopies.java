@@ -26,6 +26,7 @@ final class PreviousCopies {
             ClusterState state, GuestState guest, Candidates candidates, boolean isAccepted) {
         return guest.previousCopy()
                 .filter(copy -> candidates.ranked().stream()
+                        .filter(node -> !guest.isDamagedOn(node))
                         .noneMatch(node -> guest.replicas().get(node).epoch() > copy.epoch()))
                 .filter(copy -> copy.mirror() == null
                         ? canReinstate(state, guest, copy.node())
@@ -55,7 +56,7 @@ final class PreviousCopies {
         ClusterState state = turn.state();
         Duration loss = DataLoss.since(state, guest, copy);
         Optional<Reason> obstacle =
-                guest.lossAccepted() || isChosen(guest, copy) ? Optional.empty() : obstacle(state, guest, copy, loss);
+                guest.acceptsAnyLoss() || isChosen(guest, copy) ? Optional.empty() : obstacle(state, guest, copy, loss);
         if (obstacle.isPresent()) {
             return obstacle;
         }
@@ -79,6 +80,7 @@ final class PreviousCopies {
 
     private static Optional<Reason> obstacle(ClusterState state, GuestState guest, PreviousCopy copy, Duration loss) {
         Optional<String> ahead = guest.replicas().keySet().stream()
+                .filter(node -> !guest.isDamagedOn(node))
                 .filter(node ->
                         state.node(node).isLive() && guest.replicas().get(node).epoch() > copy.epoch())
                 .findFirst();

@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -23,7 +24,10 @@ final class Promotions {
 
     static boolean begin(Turn turn, GuestState guest) {
         ClusterState state = turn.state();
-        Candidates candidates = Candidates.of(state, guest, null);
+        String writer = guest.lastWriter().node();
+        // A promotion there would replace the newest volume, which may be sound again by then.
+        boolean skipsWriter = guest.isDamagedOn(writer) && !guest.lossAccepted();
+        Candidates candidates = Candidates.of(state, guest, skipsWriter ? writer : null);
         String best = candidates.best();
         if (best != null && Starts.usedUp(guest)) {
             return Starts.relocate(turn, guest, candidates);
@@ -36,10 +40,22 @@ final class Promotions {
         if (previous.isPresent()) {
             obstacle = PreviousCopies.recover(turn, guest, previous.get());
         } else {
-            obstacle = best == null ? Optional.of(whyNoNode(state, guest)) : promoteReplica(turn, guest, best);
+            obstacle = best == null
+                    ? Optional.of(whyNoNode(state, guest))
+                    : promoteReplica(turn, guest, withinLimit(state, guest, candidates));
         }
         return obstacle.isEmpty()
                 || NextStep.waits(turn, guest, withDamage(guest, obstacle.get()), candidates.refused());
+    }
+
+    /** The best node may have an older replica than the next. Since rules 4 nobody is asked while one is within the limit. */
+    private static String withinLimit(ClusterState state, GuestState guest, Candidates candidates) {
+        return candidates.ranked().stream()
+                .filter(_ -> state.hasRules(RulesVersion.V4) && !guest.lossAccepted())
+                .filter(node -> !DataLoss.exceedsLimit(
+                        guest, DataLoss.of(state, guest, guest.replicas().get(node))))
+                .findFirst()
+                .orElse(candidates.best());
     }
 
     private static Reason withDamage(GuestState guest, Reason reason) {
@@ -82,7 +98,7 @@ final class Promotions {
         ClusterState state = turn.state();
         Snapshot snapshot = guest.replicas().get(node);
         Duration loss = DataLoss.of(state, guest, snapshot);
-        Optional<Reason> obstacle = guest.lossAccepted()
+        Optional<Reason> obstacle = guest.acceptsLossAfter(snapshot)
                 ? Optional.empty()
                 : newerElsewhere(state, guest, node).or(() -> tooMuchLoss(guest, node, loss));
         if (obstacle.isEmpty()) {

@@ -138,6 +138,7 @@ public final class ReplicaReports {
                     Rule.OWN_REPORT,
                     Reason.of("transfer-failed", "%s", report.reason()),
                     text -> new GuestEvent.AttemptVoid(guest.name(), report.target(), text));
+            DamageRules.onFailedMove(turn, guest, report);
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.holdfast.core.fold.SnapshotFold;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -118,7 +119,7 @@ public final class SnapshotRules {
                 .filter(node -> !node.equals(writer.name())
                         && guest.spec().replication().isTarget(node))
                 .map(state::node)
-                .filter(NodeState::isLive)
+                .filter(node -> node.isLive() && (node.poolTrouble() == null || !state.hasRules(RulesVersion.V4)))
                 .findFirst();
         if (target.isEmpty()) {
             return Answer.no(Reason.of(
