@@ -64,6 +64,12 @@ public enum Fault {
     MIGRATION("migration", true, "a machine migrates live, and at some step it is cancelled or one side fails; odd seeds have machines"),
     DISARM("disarm", true, "the cluster is disarmed, and armed again"),
     PLANNED_WORK("planned-work", true, "rules or loads change, a battery runs low, or all hosts stop or reboot; in half of the seeds"),
+    DISK_FAILS("disk-fails", true, "a node lives, and cannot read or write the disk of its volumes for a while; under rules 4"),
+    DISK_FILLS("disk-fills", true, "the disk of a node's volumes has no room at all for a while; under rules 4"),
+    VOLUME_VANISHES("volume-vanishes", true, "a guest's newest volume is moved away for a while, or deleted; under rules 4"),
+    COPY_ROTS("copy-rots", true, "a write log or a node's newest snapshot no longer matches its checksums; under rules 4"),
+    SLOW_DEATH("slow-death", true, "a guest crashes, and within seconds loses its node or its volume; under rules 4"),
+    ROLLBACK("rollback", true, "a guest is rolled back, perhaps after the loss of its node; under rules 4"),
     CLOCK_WRONG("clock-wrong", false, "a node's clock runs slower or faster than rho allows"),
     WATCHDOG_LATE("watchdog-late", false, "a guard kills later than the margin allows"),
     LOST_UNSEEN("lost-unseen", false, "acknowledged records vanish from the heartbeat log without a trace"),
@@ -97,6 +103,11 @@ public enum Fault {
                     LEVEL_CHANGED, LEVEL_LIES -> true;
             default -> false;
         };
+    }
+
+    /** Whether it strikes the copies of a guest's volume. */
+    public boolean isOfDisks() {
+        return List.of(DISK_FAILS, DISK_FILLS, VOLUME_VANISHES, COPY_ROTS, SLOW_DEATH, ROLLBACK).contains(this);
     }
 
     public String sentence() {
@@ -136,6 +147,6 @@ public enum Fault {
 
     /** Those of {@link #assumed} under which all guests are plain programs, without order, rules or planned work. */
     public static List<Fault> assumedForPlainGuests() {
-        return assumed().stream().filter(fault -> !List.of(MIGRATION, DISARM, PLANNED_WORK).contains(fault)).toList();
+        return assumed().stream().filter(fault -> !List.of(MIGRATION, DISARM, PLANNED_WORK).contains(fault) && !fault.isOfDisks()).toList();
     }
 }

@@ -70,7 +70,10 @@ public final class ColdStartInTime extends Invariant {
             boolean isBack = !writer.equals(absent);
             boolean promoted = guest.phase() instanceof GuestPhase.Promoting || guest.phase() instanceof GuestPhase.Promoted
                     || guest.runners().stream().anyMatch(runner -> !runner.node().equals(writer));
-            if (promoted && !(isBack && misplaced.contains(name)) && (isBack || elapsed.compareTo(shortestWait) < 0)) {
+            // It follows a partner with its last increment, or restarts from its mirror once the wait is over.
+            boolean losesNothing = misplaced.contains(name) || guest.move() != null && model.hasStrictRule(guest)
+                    || guest.volumes().mirrorTried() && elapsed.compareTo(shortestWait) >= 0;
+            if (promoted && !(isBack && losesNothing) && (isBack || elapsed.compareTo(shortestWait) < 0)) {
                 fail(name + " of " + writer + " is promoted " + elapsed.toMillis() + " ms into a cold start without " + absent);
             }
             Duration within = guest.spec().after().isEmpty() ? WITHIN : WITHIN.plus(guest.spec().afterLimit());

@@ -44,7 +44,8 @@ public final class NoRollback extends Invariant {
             case VolumeChange.Received received -> require(
                     ordered.getOrDefault(key(received), 0L) <= received.sourceEpoch(),
                     received + ": epoch " + ordered.get(key(received)) + " has the volume there already");
-            case VolumeChange.Opened _, VolumeChange.WritesHeld _ -> { }
+            case VolumeChange.Opened _, VolumeChange.WritesHeld _, VolumeChange.Deleted _, VolumeChange.MirrorGivenUp _,
+                    VolumeChange.RollbackSkipped _ -> { }
         }
     }
 

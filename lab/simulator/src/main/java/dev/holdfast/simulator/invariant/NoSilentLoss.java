@@ -3,6 +3,7 @@ package dev.holdfast.simulator.invariant;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -25,7 +26,7 @@ public final class NoSilentLoss extends Invariant {
 
     @Override
     public String sentence() {
-        return "a replica older than promised, or while the last writer is alive on a pool that is not faulted, is "
+        return "a replica older than promised, or while the last writer is alive with a sound volume, is "
                 + "never promoted silently";
     }
 
@@ -37,6 +38,9 @@ public final class NoSilentLoss extends Invariant {
             } else {
                 faulted.remove(changed.node());
             }
+        }
+        if (decision.event() instanceof VolumeEvent.VolumeReinstated back) {
+            statedLoss.computeIfAbsent(back.guest(), name -> new HashSet<>()).add(back.node());
         }
         if (decision.event() instanceof GuestEvent.PromoteReplica promote) {
             boolean loses = !Duration.ZERO.equals(promote.dataLoss());
@@ -55,7 +59,8 @@ public final class NoSilentLoss extends Invariant {
             boolean writerAlive = guest != null && writer != null
                     && isThere(before.node(writer.node()), guest)
                     && isThere(after.node(writer.node()), guest)
-                    && !faulted.contains(writer.node());
+                    && !faulted.contains(writer.node())
+                    && !guest.isDamagedOn(writer.node()) && !promoting.isDamagedOn(writer.node());
             require(!(loses && writerAlive && !guest.lossAccepted()),
                     promote.summary() + " while its last writer " + (writer == null ? "" : writer.node()) + " is alive");
         }
@@ -79,7 +84,8 @@ public final class NoSilentLoss extends Invariant {
             }
             case VolumeChange.Receiving receiving -> { }
             case VolumeChange.Received received -> { }
-            case VolumeChange.SetAside _, VolumeChange.WritesHeld _ -> { }
+            case VolumeChange.SetAside _, VolumeChange.WritesHeld _, VolumeChange.Deleted _, VolumeChange.MirrorGivenUp _,
+                    VolumeChange.RollbackSkipped _ -> { }
         }
     }
 }

@@ -68,8 +68,9 @@ record PlacementModel(ClusterState state) {
     /** Whether the node is open to the guest, has its data, and runs none of its rivals. */
     boolean takes(GuestState guest, String node) {
         boolean hasData = guest.lastWriter() == null
-                || guest.hasNewestVolumeOn(node)
-                || guest.replicas().containsKey(node);
+                || (guest.hasNewestVolumeOn(node)
+                        ? !guest.isDamagedOn(node)
+                        : guest.replicas().containsKey(node));
         return hasData
                 && state.isNode(node)
                 && state.node(node).takesGuests()
@@ -97,6 +98,7 @@ record PlacementModel(ClusterState state) {
     boolean hasLiveVolume(GuestState guest) {
         return guest.lastWriter() != null
                 && guest.hasNewestVolumeOn(guest.lastWriter().node())
+                && !guest.isDamagedOn(guest.lastWriter().node())
                 && state.node(guest.lastWriter().node()).isLive();
     }
 

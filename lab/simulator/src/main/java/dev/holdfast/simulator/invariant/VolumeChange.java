@@ -42,6 +42,21 @@ public sealed interface VolumeChange {
      */
     record Opened(String guest, String node, long epoch, boolean holdsNewest, String detail) implements VolumeChange {}
 
+    /**
+     * A node has deleted acknowledged writes.
+     *
+     * @param isReadableElsewhere whether a disk that can be read still holds them
+     * @param hasSecondCopy whether those of earlier runs are also somewhere other than the volume in use
+     */
+    record Deleted(String guest, String node, String what, boolean isReadableElsewhere, boolean hasSecondCopy)
+            implements VolumeChange {}
+
+    /** An owner whose own volume is damaged has reported the end of a mirror that was in sync. */
+    record MirrorGivenUp(String guest, String node) implements VolumeChange {}
+
+    /** A start that carries a rollback finds a volume with writes from after the snapshot, and takes it. */
+    record RollbackSkipped(String guest, String node) implements VolumeChange {}
+
     /** A machine's writes still wait, after its node has read that its mirror has ended. */
     record WritesHeld(String guest, String node) implements VolumeChange {}
 }

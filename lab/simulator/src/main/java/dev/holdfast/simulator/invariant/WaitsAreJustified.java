@@ -2,6 +2,7 @@ package dev.holdfast.simulator.invariant;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.state.ClusterState;
@@ -45,7 +46,7 @@ public final class WaitsAreJustified extends Invariant {
                 .filter(guest -> guest.isWanted() && guest.waiting() != null)
                 .filter(guest ->
                         guest.phase() instanceof GuestPhase.Idle || guest.phase() instanceof GuestPhase.Promoted)
-                .filter(guest -> !meetsOldVolume(guest))
+                .filter(guest -> !meetsOldVolume(guest) && !meetsOldFloor(state, guest))
                 .flatMap(guest -> freeNode(state, guest)
                         .map(node -> guest.name() + " could start on " + node + ", but waits for " + guest.waiting())
                         .stream())
@@ -55,6 +56,14 @@ public final class WaitsAreJustified extends Invariant {
     private boolean meetsOldVolume(GuestState guest) {
         boolean neverRan = guest.lastWriter() == null || !guest.lastWriter().confirmed();
         return removed.contains(guest.name()) && neverRan && !guest.liveCopies().isEmpty();
+    }
+
+    /** Before rules 4, a move could go on for ever under an epoch that its target refuses. Such journals must replay as they are. */
+    private static boolean meetsOldFloor(ClusterState state, GuestState guest) {
+        return !state.hasRules(RulesVersion.V4)
+                && !new PlacementModel(state).isBound(guest)
+                && guest.handFailures() > 0
+                && guest.liveCopies().size() > 1;
     }
 
     /** A node on which the guest could start without a person's word; empty if it has to wait. */
@@ -69,9 +78,13 @@ public final class WaitsAreJustified extends Invariant {
         }
         return state.settings().nodes().stream()
                 .filter(node -> model.takes(guest, node) && suitsGroup(model, guest, node))
+                .filter(node -> guest.rollback()
+                        .flatMap(guest::snapshot)
+                        .filter(named -> !named.nodes().contains(node))
+                        .isEmpty())
                 .filter(node -> guest.lastWriter() == null
                         || model.hasLiveVolume(guest)
-                        || guest.lossAccepted()
+                        || guest.acceptsAnyLoss()
                         || losesLittle(state, guest, node))
                 .findFirst();
     }

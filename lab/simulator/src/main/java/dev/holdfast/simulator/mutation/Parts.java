@@ -3,6 +3,7 @@ package dev.holdfast.simulator.mutation;
 import dev.holdfast.core.agent.DiskRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.StartRule;
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
@@ -16,6 +17,7 @@ import dev.holdfast.core.lease.Lease;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.VolumeRule;
 import java.time.Duration;
@@ -120,12 +122,17 @@ public class Parts {
         return VolumeRule.forbids(present, asked);
     }
 
+    public boolean mayDelete(CopyRule.WriteLog log, GuestState guest) {
+        return CopyRule.mayDelete(log, guest);
+    }
+
     public boolean filesReplicaFloor(ReplicaFloor asked) {
         return true;
     }
 
     /** A mistake in the simulated mirror or live migration. {@link Mutation} says what each is. */
     public enum Slip {
+        ROLLBACK_SKIPPED, PROMOTED_AGAIN,
         WRITE_NOT_AWAITED, ALONE_BEFORE_RECORD, SYNC_BEFORE_SNAPSHOT, GENERATION_NOT_COMPARED, MIRROR_RECONNECTS, STARTED_BEFORE_REPLAY,
         MIRROR_OUTLIVES_FLOOR, RELEASE_ASKS_QEMU, RUNS_BESIDE_SOURCE, SOURCE_LEFT_BEHIND
     }

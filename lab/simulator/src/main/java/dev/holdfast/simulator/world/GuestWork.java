@@ -10,6 +10,8 @@ import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.probe.LifeSign;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.world.storage.Content;
 import dev.holdfast.simulator.world.storage.Volume;
@@ -114,12 +116,19 @@ final class GuestWork {
     }
 
     private void launch(StartGuest order) {
-        String problem = prepareVolume(order);
-        if (problem != null) {
+        Volume volume = life.machine.disk.volume(guest);
+        String problem = volume.damage == null ? prepareVolume(order) : null;
+        if (volume.damage != null && (volume.live != null || volume.newest() != null)) {
+            life.guestReports.file(duty.damaged(order, volume.damage));
+            done();
+        } else if (volume.damage != null) {
+            life.guestReports.file(duty.noVolume(order, volume.damage));
+            done();
+        } else if (problem != null) {
             boolean nothingThere = !order.newVolume() && life.machine.disk.volume(guest).newest() == null;
             life.guestReports.file(nothingThere
                     ? duty.noVolume(order, problem)
-                    : duty.notStarted(order, true, problem));
+                    : volume.live == null && world.hasNewestRules ? duty.damaged(order, problem) : duty.notStarted(order, true, problem));
             done();
         } else if (life.machine.refusesStarts) {
             world.struck(Fault.NODE_REFUSES);
@@ -136,6 +145,9 @@ final class GuestWork {
 
     private String prepareVolume(StartGuest order) {
         Volume volume = life.machine.disk.volume(guest);
+        if (order.replacement() != null && !world.rollbacks.carryOut(life.machine, order)) {
+            return "the snapshot to roll back to is not here";
+        }
         if (!order.newVolume()) {
             return volume.live == null ? "there is no live volume" : null;
         }
@@ -182,6 +194,19 @@ final class GuestWork {
                 file(order, !silent);
             }
         }));
+    }
+
+    /** Reports what the log does not know of the live volume here. */
+    void lookAtVolume(GuestState known) {
+        Volume volume = life.machine.disk.volume(guest);
+        String node = life.machine.name;
+        boolean hasFailed = volume.damage != null && duty.present() != null && !known.isDamagedOn(node);
+        boolean isBack = volume.damage == null && volume.live != null && known.lastWriter() != null
+                && (known.awaitsVolumeOn(node)
+                        || !known.liveCopies().contains(node) && known.phase() instanceof GuestPhase.Running);
+        if (hasFailed || isBack) {
+            life.guestReports.file(duty.volumeChecked(volume.damage));
+        }
     }
 
     void health(boolean answering) {

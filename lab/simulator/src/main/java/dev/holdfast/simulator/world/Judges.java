@@ -13,6 +13,7 @@ import dev.holdfast.simulator.invariant.EvidenceSuffices;
 import dev.holdfast.simulator.invariant.FalseFenceIsShort;
 import dev.holdfast.simulator.invariant.FencedNeverActs;
 import dev.holdfast.simulator.invariant.FencingEnds;
+import dev.holdfast.simulator.invariant.GoodCopyIsKept;
 import dev.holdfast.simulator.invariant.Invariant;
 import dev.holdfast.simulator.invariant.LeaseIsUnbroken;
 import dev.holdfast.simulator.invariant.LeaseStep;
@@ -26,6 +27,7 @@ import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
 import dev.holdfast.simulator.invariant.PlansAreKept;
 import dev.holdfast.simulator.invariant.PowerStep;
 import dev.holdfast.simulator.invariant.RefuserIsPassedOver;
+import dev.holdfast.simulator.invariant.RollbackIsDone;
 import dev.holdfast.simulator.invariant.RulesAreRestored;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
@@ -56,7 +58,7 @@ public final class Judges {
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
                 new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept(),
-                new WaitsAreJustified(), new RulesAreRestored()));
+                new WaitsAreJustified(), new RulesAreRestored(), new GoodCopyIsKept(), new RollbackIsDone()));
     }
 
     /** These, and those of power fencing. */

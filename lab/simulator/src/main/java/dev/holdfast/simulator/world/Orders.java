@@ -5,6 +5,7 @@ import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.ReplicaCommand;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.world.log.Logged;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,13 @@ final class Orders {
                 work(guest).exited(order.epoch());
             }
         });
+    }
+
+    void lookAtVolume(GuestState known) {
+        life.replication.tidy(known);
+        if (life.world.hasNewestRules) {
+            work(known.name()).lookAtVolume(known);
+        }
     }
 
     /** Their probes find that out. */

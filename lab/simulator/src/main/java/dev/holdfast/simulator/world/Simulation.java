@@ -111,6 +111,7 @@ public final class Simulation {
         world.reportsReadiness = order.seed() % 8 != 0;
         world.hasNewestRules = order.seed() % 8 >= 2;
         world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
+        world.hasLargeDisks = world.hasNewestRules && order.seed() % 3 == 0;
         world.hasPlans = (order.faults().contains(Fault.PLANNED_WORK) || order.faults().contains(Fault.DISARM)) && order.seed() % 4 >= 2;
         world.machines.forEach(machine -> machine.host.capacity = world.hasPlans ? new Usage(8000, 64L << 30) : null);
         this.coldStarts = new ColdStarts(world);
@@ -191,10 +192,24 @@ public final class Simulation {
             world.in(setting.millis(500, 6_000), () -> Beginning.declare(world, guest, setting));
         }
         world.decider.begin();
+        lookAtVolumes();
         for (Planned planned : plan) {
             if (!order.leftOut().contains(planned.index())) {
                 world.in(planned.atNanos(), () -> strikes.strike(planned));
             }
+        }
+    }
+
+    /** Each node that reads the log checks its live volumes, and deletes old write logs. */
+    private void lookAtVolumes() {
+        for (Machine machine : world.machines) {
+            Life life = machine.life;
+            if (life != null && life.isAtWork() && machine.hearsLog()) {
+                life.run(() -> world.committed().guests().values().forEach(life.orders::lookAtVolume));
+            }
+        }
+        if (world.machines.stream().anyMatch(machine -> !machine.refused)) {
+            world.in(Chance.SECOND, this::lookAtVolumes);
         }
     }
 
@@ -298,6 +313,7 @@ public final class Simulation {
         machine.hangingStop = 0;
         machine.promotionCut = false;
         machine.repairDisk();
+        machine.disk.repair();
         Pools.repair(machine);
         machine.trap = null;
         machine.host.ups = UpsStatus.NONE;

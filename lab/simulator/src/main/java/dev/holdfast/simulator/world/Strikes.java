@@ -144,6 +144,8 @@ final class Strikes {
                 struck(planned);
                 Pools.strike(world, machine, chance, chance.between(Chance.SECOND, 3 * span));
             }
+            case DISK_FAILS, DISK_FILLS, VOLUME_VANISHES, COPY_ROTS, SLOW_DEATH, ROLLBACK ->
+                new DiskStrikes(world, requests, chance, () -> calm).strike(planned.fault(), machine, span);
             case PROMOTION_CUT -> machine.promotionCut = true;
             case UNASKED_REPORT -> {
                 reportOff(planned, machine);

@@ -18,6 +18,8 @@ import dev.holdfast.simulator.world.log.Reader;
 import dev.holdfast.simulator.world.log.Topic;
 import dev.holdfast.simulator.world.power.Rack;
 import dev.holdfast.simulator.world.storage.Content;
+import dev.holdfast.simulator.world.storage.Copies;
+import dev.holdfast.simulator.world.storage.Rollbacks;
 import dev.holdfast.simulator.world.storage.Volume;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,14 +57,19 @@ public final class World {
     /** Whether nodes report which guests they can start. Without that, the rules are those during an upgrade. */
     boolean reportsReadiness = true;
     /** Whether the log states the newest rules from its first settings on. */
-    boolean hasNewestRules;
+    public boolean hasNewestRules;
+
+    /** Whether the disks of machines take long to read, so that a crashed one restarts from its mirror. */
+    public boolean hasLargeDisks;
+
+    public final Copies copies = new Copies(this);
+    final Rollbacks rollbacks = new Rollbacks(this);
     /** Guests that fail on every node, until then. */
     final Map<String, Long> brokenUntil = new HashMap<>();
 
     private final Story story;
     private Onlooker onlooker = Onlooker.NOBODY;
     private final Map<Run, Machine> running = new LinkedHashMap<>();
-    private final Map<String, Content> newest = new HashMap<>();
     private long chaosEnds = Long.MAX_VALUE / 2;
     private double greatestRho;
 
@@ -172,7 +179,7 @@ public final class World {
         note(() -> "decided: " + decision.event().summary());
         onlooker.decided(now(), decision);
         if (decision.event() instanceof GuestEvent.GuestRemoved removed) {
-            newest.remove(removed.guest());
+            copies.forget(removed.guest());
         }
         if (decision.event() instanceof ClusterEvent.SettingsApplied applied) {
             ClusterSettings settings = applied.settings();
@@ -191,11 +198,18 @@ public final class World {
         note(() -> "RUNS: " + run);
         onlooker.started(now(), run);
         Volume volume = machine.disk.volume(run.guest());
-        Content before = newest.get(run.guest());
+        Content before = copies.newest(run.guest());
         Content here = volume.live == null ? Content.EMPTY : volume.live;
         boolean holdsNewest = before == null || here.holds(before);
-        invariants.volume(new VolumeChange.Opened(
-                run.guest(), run.node(), run.epoch(), holdsNewest, "it holds " + here + ", the newest are " + before));
+        // A volume that vanishes between the check and the start takes no writes.
+        if (volume.live != null || volume.damage == null) {
+            invariants.volume(new VolumeChange.Opened(
+                    run.guest(), run.node(), run.epoch(), holdsNewest, "it holds " + here + ", the newest are " + before));
+            copies.started(run.guest(), here);
+            if (!holdsNewest) {
+                copies.goesOnFrom(run.guest(), here);
+            }
+        }
         volume.isPaused = false;
         volume.twinOf = 0;
         wrote(run.guest(), machine);
@@ -205,9 +219,12 @@ public final class World {
     /** A guest writes to its live volume. */
     public void wrote(String guest, Machine machine) {
         Volume volume = machine.disk.volume(guest);
+        if (volume.damage != null) {
+            return;
+        }
         volume.live = (volume.live == null ? Content.EMPTY : volume.live).written();
         if (volume.relay == null) {
-            newest.put(guest, volume.live);
+            copies.goesOnFrom(guest, volume.live);
         } else {
             volume.relay.accept(volume.live);
         }
@@ -215,7 +232,7 @@ public final class World {
 
     /** A mirrored machine sees that write done. */
     public void acknowledged(String guest, Content write) {
-        newest.merge(guest, write, (before, _) -> before.holds(write) ? before : write);
+        copies.acknowledge(guest, write);
     }
 
     void ended(Run run, Machine machine) {

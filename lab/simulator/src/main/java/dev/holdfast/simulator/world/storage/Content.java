@@ -35,6 +35,20 @@ public final class Content {
         return here == other;
     }
 
+    /** The newest write that both hold. */
+    Content sharedWith(Content other) {
+        Content here = this;
+        Content there = other;
+        while (here != there) {
+            if (here.writes > there.writes) {
+                here = here.parent;
+            } else {
+                there = there.parent;
+            }
+        }
+        return here;
+    }
+
     @Override
     public String toString() {
         return writes + " writes";

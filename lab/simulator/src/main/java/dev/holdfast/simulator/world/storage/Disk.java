@@ -11,6 +11,9 @@ import java.util.Map;
 /** What a machine has on its disk: it survives everything but its own deletion. Only what was synced is here. */
 public final class Disk {
 
+    public static final String UNREADABLE = "unreadable";
+    public static final String FULL = "full";
+
     public Filed incarnation;
     /** The newest own beat filed. */
     public KnownBeat beat;
@@ -18,6 +21,30 @@ public final class Disk {
     public final Map<String, Long> floors = new HashMap<>();
     final Map<String, ReplicaFloor> replicaFloors = new HashMap<>();
     final Map<String, Volume> volumes = new HashMap<>();
+
+    /** What is wrong with the part that holds the volumes; null for nothing. */
+    private String fault;
+
+    /** @param how null once it works again */
+    public void fail(String how) {
+        fault = how;
+        volumes.values().forEach(volume -> volume.onDisk(how));
+    }
+
+    /** All that was away is back, and what has rotted is healed. */
+    public void repair() {
+        fail(null);
+        volumes.values().forEach(Volume::reappear);
+        volumes.values().forEach(Volume::heal);
+    }
+
+    boolean isReadable() {
+        return !UNREADABLE.equals(fault);
+    }
+
+    boolean isWritable() {
+        return fault == null;
+    }
 
     /** Files a newer own beat, if it is time to. */
     public void file(KnownBeat newest) {
@@ -37,6 +64,6 @@ public final class Disk {
     }
 
     public Volume volume(String guest) {
-        return volumes.computeIfAbsent(guest, name -> new Volume());
+        return volumes.computeIfAbsent(guest, name -> new Volume().onDisk(fault));
     }
 }

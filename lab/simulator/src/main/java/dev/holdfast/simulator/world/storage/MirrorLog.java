@@ -5,6 +5,24 @@ final class MirrorLog {
     private Content from;
     private Content end;
     private long lastCut;
+    private boolean isRotten;
+
+    void rot() {
+        isRotten = true;
+    }
+
+    boolean isRotten() {
+        return isRotten;
+    }
+
+    long lastCut() {
+        return lastCut;
+    }
+
+    /** All that a replay could give. */
+    Content content() {
+        return end == null || isRotten ? Content.EMPTY : end;
+    }
 
     void cut(long sequence, Content before) {
         if (from == null) {

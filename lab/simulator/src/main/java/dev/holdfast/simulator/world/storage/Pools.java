@@ -61,6 +61,11 @@ public final class Pools {
         });
     }
 
+    /** The node's own check has found that fault of its disk. */
+    public static void notice(Machine machine, String fault) {
+        machine.pool = fault.equals(Disk.FULL) ? used(100) : faulted();
+    }
+
     public static void repair(Machine machine) {
         machine.pool = machine.pool == null ? null : used(USED_WHEN_WELL);
         machine.poolGivesNothing = false;

@@ -2,9 +2,12 @@ package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.ReplicaFloor.Purpose;
 import dev.holdfast.core.volume.VolumeRule;
@@ -86,6 +89,10 @@ public final class Replication {
         }
         if (runs(start)) {
             life.in(FIRST, () -> replicate(start));
+            if (world.hasLargeDisks && start.spec().machine() != null) {
+                life.replicaReports.file(new ReplicaReport.DiskSizes(
+                        start.guest(), machine.name, life.incarnation(), start.epoch(), Map.of("system.raw", 8L << 30)));
+            }
             if (start.spec().machine() != null && machine(start.guest(), start.epoch()) == null) {
                 machines.put(start.guest(), new MirroredRun(life, start));
                 machines.get(start.guest()).tick();
@@ -116,11 +123,19 @@ public final class Replication {
     }
 
     void copy(StartGuest start) {
+        copy(start, null);
+    }
+
+    /** @param command that asks for it; null for none */
+    private void copy(StartGuest start, String command) {
+        if (machine.disk.volume(start.guest()).damage != null) {
+            return;
+        }
         MirroredRun run = machine(start.guest(), start.epoch());
         if (run == null ? start.incoming() != null : run.handover.holdsSnapshots()) {
             return;
         }
-        Snapshot snapshot = snapshot(start.guest(), start.epoch(), false);
+        Snapshot snapshot = snapshot(start.guest(), start.epoch(), false, command);
         for (Machine target : world.machines) {
             String key = start.guest() + "/" + target.name;
             if (target != machine && feeding.getOrDefault(key, 0) == 0) {
@@ -150,18 +165,19 @@ public final class Replication {
     private void copyNow(GuestEvent.ReplicateNow order) {
         StartGuest start = owned.get(order.guest());
         if (start != null && start.epoch() == order.epoch() && runs(start)) {
-            copy(start);
+            copy(start, order.command());
         }
     }
 
-    private Snapshot snapshot(String guest, long epoch, boolean last) {
+    private Snapshot snapshot(String guest, long epoch, boolean last, String command) {
         Volume volume = machine.disk.volume(guest);
         Volume.Stored newest = volume.newest();
         long sequence = newest != null && newest.snapshot().epoch() == epoch
                 ? newest.snapshot().sequence() + 1
                 : 1;
+        boolean isNamed = command != null && command.startsWith(NamedSnapshot.ORDER);
         Snapshot snapshot = new Snapshot(
-                guest + "-" + epoch + "-" + sequence + "-" + machine.name, epoch, sequence,
+                guest + "-" + epoch + "-" + sequence + "-" + machine.name + (isNamed ? Volume.NAMED : ""), epoch, sequence,
                 machine.clock.witness(), machine.name, life.incarnation());
         volume.store(new Volume.Stored(snapshot, volume.live));
         if (!last) {
@@ -169,7 +185,7 @@ public final class Replication {
             world.wrote(guest, machine);
         }
         life.replicaReports.file(new ReplicaReport.SnapshotTaken(
-                guest, machine.name, life.incarnation(), snapshot, last ? 0 : 5, last));
+                guest, machine.name, life.incarnation(), snapshot, last ? 0 : 5, last, 0, null, null, isNamed ? command : null));
         return snapshot;
     }
 
@@ -246,7 +262,15 @@ public final class Replication {
         });
     }
 
+    /** Deletes the write logs of that guest that count no more. */
+    public void tidy(GuestState guest) {
+        orders.tidy(guest);
+    }
+
     boolean admitted(String guest, ReplicaFloor asked) {
+        if (asked.purpose() == Purpose.RECEIVE && !machine.disk.isWritable()) {
+            return false;
+        }
         ReplicaFloor present = machine.disk.replicaFloors.get(guest);
         if (world.parts.floorForbids(present, asked)) {
             return false;
@@ -320,13 +344,20 @@ public final class Replication {
 
     private void replicateFinal(GuestEvent.ReplicateFinal order) {
         StartGuest start = owned.get(order.guest());
-        boolean nothing = machine.disk.volume(order.guest()).live == null;
+        boolean nothing = machine.disk.volume(order.guest()).live == null || !machine.disk.isWritable();
         boolean older = start != null && start.epoch() > order.epoch();
+        String damage = machine.disk.volume(order.guest()).damage;
+        if (!older && !inUse(order.guest()) && damage != null) {
+            notReplicated(order, GuestReport.StartFailed.DAMAGED_VOLUME + damage, 1);
+            return;
+        }
         if (older || inUse(order.guest()) || nothing || machine.poolGivesNothing || machine.failingMoves.merge(order.guest(), -1, Integer::sum) >= 0) {
             notReplicated(order, "no snapshot of the stopped volume could be taken", 1);
             return;
         }
-        Snapshot last = snapshot(order.guest(), order.epoch(), true);
+        boolean isNamed = Optional.ofNullable(world.committed().guests().get(order.guest()))
+                .filter(guest -> guest.snapshots().stream().anyMatch(named -> !named.isTaken())).isPresent();
+        Snapshot last = snapshot(order.guest(), order.epoch(), true, isNamed ? NamedSnapshot.ORDER : null);
         sendFinal(order, last, 1);
     }
 

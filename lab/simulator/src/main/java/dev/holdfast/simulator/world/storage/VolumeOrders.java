@@ -1,21 +1,27 @@
 package dev.holdfast.simulator.world.storage;
 
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.ReplicaFloor.Purpose;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.Chance;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.World;
+import java.util.List;
 
 /** Orders by which a volume changes hands, as one life carries them out (rule R11). */
 final class VolumeOrders {
+
+    private static final long AGAIN = 15 * Chance.SECOND;
 
     private final Life life;
     private final Machine machine;
@@ -45,15 +51,21 @@ final class VolumeOrders {
             }
             return;
         }
-        if (refusal == null && newest == null) {
+        if (refusal == null && volume.promotedUnder == order.epoch() && !world.parts.slips(Parts.Slip.PROMOTED_AGAIN)) {
+            refusal = "it was promoted before, and that volume was replaced since";
+        } else if (refusal == null && newest == null) {
             refusal = "no snapshot is here";
         } else if (refusal == null && VolumeRule.tooOld(newest.snapshot(), order.minimum())) {
             refusal = "the newest is too old";
         } else if (refusal == null && replication.inUse(guest)) {
             refusal = "in use";
-        } else if (refusal == null && order.mirror() != null && logOf(order, volume) == null) {
-            refusal = Mirror.UNUSABLE + "it is missing";
+        } else if (refusal == null && (!machine.disk.isWritable() || volume.isRotten(newest))) {
+            refusal = "the disk fails";
+        } else if (refusal == null && replays(order, newest)
+                && (logOf(order, volume) == null || logOf(order, volume).isRotten())) {
+            refusal = Mirror.UNUSABLE + "it is missing or damaged";
         }
+        MirrorLog log = refusal == null && replays(order, newest) ? logOf(order, volume) : null;
         if (refusal != null) {
             failed(order, refusal);
             return;
@@ -65,7 +77,7 @@ final class VolumeOrders {
                 cutShort(order);
                 return;
             }
-            volume.live = null;
+            volume.makeBranch();
             world.invariants.volume(new VolumeChange.Promoted(
                     guest, machine.name, order.epoch(), newest.snapshot(), order.minimum(), replication.inUse(guest)));
             life.in(world.chance.millis(1, 10), () -> {
@@ -73,13 +85,20 @@ final class VolumeOrders {
                     cutShort(order);
                     return;
                 }
-                volume.live = order.mirror() == null || world.parts.slips(Parts.Slip.STARTED_BEFORE_REPLAY)
+                volume.live = log == null || world.parts.slips(Parts.Slip.STARTED_BEFORE_REPLAY)
                         ? newest.content()
-                        : logOf(order, volume).replayOnto(newest, order.mirror().epoch());
+                        : log.replayOnto(newest, order.mirror().epoch());
+                volume.hasReplayedLog = log != null;
+                volume.promotedUnder = order.epoch();
                 volume.origin = new Volume.Origin(order.epoch(), order.incarnation(), newest.snapshot().id());
                 promoted(order, newest.snapshot());
             });
         });
+    }
+
+    /** A snapshot of a later run holds all that the log does. */
+    private static boolean replays(GuestEvent.PromoteReplica order, Volume.Stored newest) {
+        return order.mirror() != null && newest.snapshot().epoch() <= order.mirror().epoch();
     }
 
     private MirrorLog logOf(GuestEvent.PromoteReplica order, Volume volume) {
@@ -110,6 +129,28 @@ final class VolumeOrders {
         replication.done(order.guest());
     }
 
+    private void repeatIfAwaited(GuestEvent.SetAside order) {
+        GuestState known = world.committed().guests().get(order.guest());
+        if (known != null && (order.incarnation() + "/" + order.epoch()).equals(known.asideAsked().get(machine.name))) {
+            replication.carryOut(order);
+        }
+    }
+
+    /** Deletes the write logs that the product's rule lets go. */
+    void tidy(GuestState guest) {
+        Volume volume = machine.disk.volume(guest.name());
+        for (String name : List.copyOf(volume.logs.keySet())) {
+            String[] numbers = name.split("-");
+            MirrorLog log = volume.logs.get(name);
+            CopyRule.WriteLog closed = new CopyRule.WriteLog(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), log.lastCut());
+            if (machine.disk.isReadable() && world.parts.mayDelete(closed, guest)) {
+                volume.logs.remove(name);
+                world.rule("R12_LOG_DELETED");
+                world.copies.deleted(guest.name(), machine, "write log " + name, log.content());
+            }
+        }
+    }
+
     void setAside(GuestEvent.SetAside order) {
         String guest = order.guest();
         String refusal = VolumeRule.isBeforeMigration(order, machine.disk.volume(guest).migration)
@@ -117,6 +158,10 @@ final class VolumeOrders {
                 : replication.gate(guest, new ReplicaFloor(order.epoch(), Purpose.SET_ASIDE, order.incarnation()));
         if (refusal == null && replication.inUse(guest)) {
             refusal = "in use";
+        }
+        if (refusal == null && !machine.disk.isReadable()) {
+            refusal = "the disk fails";
+            life.in(AGAIN, () -> repeatIfAwaited(order));
         }
         if (refusal != null) {
             life.replicaReports.file(new ReplicaReport.SetAsideFailed(
@@ -126,8 +171,15 @@ final class VolumeOrders {
             world.invariants.volume(new VolumeChange.SetAside(guest, machine.name, order.epoch(), replication.inUse(guest)));
             Volume.Stored promoted = order.promoted() == null ? null : volume.find(order.promoted());
             boolean diverged = volume.live != null && order.surplus() == 0 && (promoted == null || !promoted.content().holds(volume.live));
-            volume.live = null;
-            volume.origin = null;
+            Content live = volume.live;
+            if (diverged) {
+                volume.makeBranch();
+            } else {
+                volume.dropLive();
+            }
+            if (live != null && !diverged) {
+                world.copies.deleted(guest, machine, "its superseded volume", live);
+            }
             life.replicaReports.file(new ReplicaReport.SetAsideDone(
                     guest, machine.name, life.incarnation(), order.epoch(), diverged ? "aside" : "", diverged ? 1 : 0,
                     order.promoted()));
