@@ -73,7 +73,7 @@ final class PlanFindings {
                         + (left.isPositive() ? "in " + ClusterHealth.rounded(left) : "when no node is silent"));
     }
 
-    /** A switchover, a drain or a low UPS may begin a live migration long after 'disarm' has answered. */
+    /** A mirror takes a moment to end, and a live migration that began before 'disarm' goes on. */
     private static String stillOnTheNetwork(ClusterState state) {
         String guests = state.guests().values().stream()
                 .filter(Disarming::needsTheNetwork)

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Migration.Stage;
 import dev.holdfast.core.mirror.Mirror;
@@ -28,12 +29,40 @@ import java.util.stream.Stream;
 public final class Migrations {
     private Migrations() {}
 
-    /** A run that has said anything of a mirror can have one. One that 0.2 or 0.1 started cannot, whichever rules are in force. */
-    static boolean isPossible(GuestState guest, Runner runner) {
-        return !guest.move().cold() && guest.mirror() != null && guest.mirror().epoch() == runner.epoch();
+    /** Whether its present move is a live one. */
+    static boolean isPossible(ClusterState state, GuestState guest, Runner runner) {
+        return !guest.move().cold() && canMigrate(state, guest, runner);
+    }
+
+    /**
+     * A run that has said anything of a mirror can have one. One that 0.2 or 0.1 started cannot, whichever rules are in force. A
+     * pool that drives its guests away may not take the writes of a live migration.
+     */
+    private static boolean canMigrate(ClusterState state, GuestState guest, Runner runner) {
+        return guest.mirror() != null
+                && guest.mirror().epoch() == runner.epoch()
+                && !Pools.drivesAway(state.node(runner.node()))
+                && !guest.isDamagedOn(runner.node());
+    }
+
+    /** Why a machine that could migrate live must not. Cables may be pulled, and its writes would wait for the log (rule M2). */
+    public static Optional<Reason> refusal(ClusterState state, GuestState guest, Runner runner) {
+        return state.hasRules(RulesVersion.V4) && state.settings().disarmed() && canMigrate(state, guest, runner)
+                ? Optional.of(Reason.of(
+                        "no-migration-while-disarmed",
+                        "%s cannot migrate live while the cluster is disarmed; run 'arm' first, or 'guest switchover %s --cold' "
+                                + "to restart it on another node",
+                        guest.name(),
+                        guest.name()))
+                : Optional.empty();
     }
 
     static boolean begin(Turn turn, GuestState guest, Runner source, String node) {
+        Optional<Reason> refusal = refusal(turn.state(), guest, source);
+        if (refusal.isPresent()) {
+            endLiveMove(turn, guest, refusal.get(), hasToLeave(turn.state(), guest.move(), source));
+            return true;
+        }
         if (guest.runners().size() > 1 || guest.liveCopies().contains(node)) {
             return NextStep.waits(
                     turn,
@@ -46,7 +75,7 @@ public final class Migrations {
         return change(turn, guest, new Migration(source, target, Stage.PREPARING, null, false), null);
     }
 
-    /** Why a drain does not try again by itself. */
+    /** Why a drain waits for a person: it restarts no machine by itself, unless the node is going down. */
     static Optional<Reason> failure(ClusterState state, GuestState guest, Runner runner) {
         return Optional.ofNullable(guest.migration())
                 .filter(last -> last.source().equals(runner) && last.failure() != null)
@@ -58,7 +87,8 @@ public final class Migrations {
                         last.source().node(),
                         last.target().node(),
                         last.failure(),
-                        guest.name()));
+                        guest.name()))
+                .or(() -> refusal(state, guest, runner).filter(_ -> !isGoingDown(state, runner)));
     }
 
     /** The next step of an open one; false if there is none. */
@@ -211,16 +241,21 @@ public final class Migrations {
         if (move != null) {
             boolean leaves = isImpossible && !move.onlyLive() && open.failure() == null
                     || hasToLeave(turn.state(), move, open.source());
-            if (leaves) {
-                turn.decide(
-                        Rule.PLACEMENT,
-                        new GuestEvent.MoveBegun(
-                                guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false)));
-            } else {
-                turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
-            }
+            endLiveMove(turn, guest, why, leaves);
         }
         return true;
+    }
+
+    private static void endLiveMove(Turn turn, GuestState guest, Reason why, boolean goesCold) {
+        Move move = guest.move();
+        if (goesCold) {
+            turn.decide(
+                    Rule.PLACEMENT,
+                    new GuestEvent.MoveBegun(
+                            guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false)));
+        } else {
+            turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+        }
     }
 
     private static boolean hasToLeave(ClusterState state, Move move, Runner source) {

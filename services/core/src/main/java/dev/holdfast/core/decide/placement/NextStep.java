@@ -300,8 +300,7 @@ public final class NextStep {
         if (guest.mirror() != null && Leftovers.setAside(turn, guest, runner)) {
             return true;
         }
-        // A pool that drives its guests away may not take the writes of a live migration.
-        if (Migrations.isPossible(guest, runner) && !Pools.drivesAway(turn.state().node(runner.node())) && !guest.isDamagedOn(runner.node())) {
+        if (Migrations.isPossible(turn.state(), guest, runner)) {
             return Migrations.begin(turn, guest, runner, target);
         }
         if (guest.surplus().containsKey(target) && guest.mayRunOn(target)) {

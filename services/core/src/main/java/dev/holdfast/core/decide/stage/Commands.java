@@ -31,6 +31,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Operators' commands: each is accepted or refused with a reason, in the turn that reads it. */
@@ -251,6 +252,10 @@ public final class Commands {
                         running.runner().node(),
                         to));
             }
+        }
+        Optional<Reason> notLive = asked.cold() ? Optional.empty() : Migrations.refusal(state, guest, running.runner());
+        if (notLive.isPresent()) {
+            return Answer.no(notLive.get());
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
                 guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond(), null, false)));
