@@ -46,6 +46,7 @@ record ReceivedReplicas(
                         failed.hello().source(),
                         failed.detail());
                 if (failed.cause() == ReceiveEvent.Cause.NO_SPACE) {
+                    mirrors.makeRoom(failed.hello());
                     retention.onTarget(failed.hello().guest(), failed.hello().volume());
                 }
             }

@@ -1,65 +1,55 @@
 package dev.holdfast.core.mirror;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Runner;
 import java.time.Duration;
+import java.util.Map;
 
 /**
- * What the node that runs a machine says of its mirror, and when it may acknowledge a write that the mirror lacks (rules M2, M3
- * and M5). The node and the simulator both run it. For one thread.
+ * All that a node remembers of the mirror of one run.
+ *
+ * @param source of the live migration that started the run; null if it booted
+ * @param wasListed whether the log has shown the run
+ * @param said the last report; null before the first
+ * @param saidAt when that was last filed, by the node's witness clock
  */
-public final class MirrorDuty {
-    private final long epoch;
-    private Mirror said;
-    private boolean bound;
+public record MirrorDuty(
+        Runner run,
+        Runner source,
+        MirrorState state,
+        boolean wasListed,
+        Mirror said,
+        Duration saidAt,
+        MirrorTargets targets) {
 
-    /** @param bound whether the log may count on a second copy already: an earlier process mirrored this run, or it migrates here */
-    public MirrorDuty(long epoch, boolean bound) {
-        this.epoch = epoch;
-        this.bound = bound;
+    public static MirrorDuty of(Runner run, Runner source) {
+        return new MirrorDuty(
+                run, source, new MirrorState.Starting(), false, null, null, new MirrorTargets(run.node(), Map.of()));
     }
 
-    /** Its last word; null before the first. */
-    public Mirror said() {
-        return said;
+    /** The generation whose writes go to that node; 0 if there is none, or its end is reported. */
+    public long generationTo(String node) {
+        MirrorState.Link link = state.openLink().orElse(null);
+        return link != null && link.node().equals(node) ? link.generation() : 0;
     }
 
-    /** The number of the next generation. The node's witness clock keeps it above those of an earlier process. */
-    public long nextGeneration(Duration now) {
-        return Math.max(now.toMillis(), said == null ? 0 : said.generation() + 1);
+    /** The witness clock keeps it above those of an earlier process. */
+    long nextGeneration(Duration now) {
+        return Math.max(now.toMillis(), said == null ? 1 : said.generation() + 1);
     }
 
-    /** Each write goes to that node from now on. */
-    public Mirror syncing(String node, long generation) {
-        said = new Mirror(epoch, generation, Mirror.Stage.SYNCING, node, null, null, 0);
-        return said;
+    MirrorDuty in(MirrorState next) {
+        return new MirrorDuty(run, source, next, wasListed, said, saidAt, targets);
     }
 
-    /** That node holds a snapshot that was taken since. Binds before anybody can read it. */
-    public Mirror inSync(Snapshot base) {
-        bound = true;
-        said = new Mirror(epoch, said.generation(), Mirror.Stage.IN_SYNC, said.node(), base, null, 0);
-        return said;
+    MirrorDuty listed() {
+        return new MirrorDuty(run, source, state, true, said, saidAt, targets);
     }
 
-    /** @param reason null if no mirror is wanted */
-    public Mirror ended(String reason, Duration now) {
-        String node = reason != null && said != null && said.takesWrites() ? said.node() : null;
-        said = new Mirror(
-                epoch,
-                nextGeneration(now),
-                reason == null ? Mirror.Stage.OFF : Mirror.Stage.LOST,
-                node,
-                null,
-                reason,
-                0);
-        return said;
+    MirrorDuty saying(Mirror mirror, Duration now) {
+        return new MirrorDuty(run, source, state, wasListed, mirror, now, targets);
     }
 
-    /** @param recorded what this node has read on the log, however old; null for nothing */
-    public boolean mayWriteAlone(Mirror recorded) {
-        if (said != null && !said.takesWrites() && !said.isAfter(recorded) && recorded.epoch() == epoch) {
-            bound = false;
-        }
-        return !bound;
+    MirrorDuty afterFailure(MirrorState.Link link, Duration now) {
+        return new MirrorDuty(run, source, state, wasListed, said, saidAt, targets.afterFailure(link, now));
     }
 }

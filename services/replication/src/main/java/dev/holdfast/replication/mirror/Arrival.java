@@ -1,7 +1,11 @@
 package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Migration;
+import dev.holdfast.core.migration.ArrivalAction;
+import dev.holdfast.core.migration.ArrivalFacts;
+import dev.holdfast.core.migration.ArrivalState;
+import dev.holdfast.core.migration.ArrivalSteps;
+import dev.holdfast.core.migration.TaskResult;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MigrationMonitor;
@@ -19,18 +23,15 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The target's part of one live migration. It lets the machine run only on the source's word that its own has ended (rule L2). */
+/** Runs {@link ArrivalSteps} for one live migration: gathers its facts, and carries out its actions. */
 final class Arrival implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Arrival.class);
     private static final Duration LOOK = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     /** The machine's writes wait for the last round. */
     private static final long SHORT_ROUND = 4L << 20;
 
@@ -44,6 +45,11 @@ final class Arrival implements Runnable {
     private final Tunnel tunnel;
     private final CountDownLatch ended = new CountDownLatch(1);
     private MigrationChannel channel;
+    private TwinVolume twin;
+    private MachineMirror mirror;
+    private ArrivalFacts.Start start = ArrivalFacts.Start.NOT_ORDERED;
+    private MonitorDialog dialog;
+    private String address;
 
     Arrival(MirrorNode node, Mirrors mirrors, Tunnel.Request request, Tunnel tunnel) {
         this.node = node;
@@ -61,33 +67,74 @@ final class Arrival implements Runnable {
     public void run() {
         channel = new MigrationChannel(tunnel);
         try {
-            TwinVolume twin = prepare();
-            channel.say(MigrationChannel.Word.PREPARED, "");
-            MachineMirror mirror = await("its start is not ordered", () -> mirrors.of(hello.volume(), epoch));
-            await(
-                    "QEMU does not start",
-                    () -> Optional.of(mirror.machine())
-                            .filter(machine -> machine.isThere().getAsBoolean()
-                                    && Files.exists(machine.sockets().memory())));
-            mirror.mirrorToSource();
-            receive(mirror, twin);
-        } catch (IOException | InterruptedException | RuntimeException failed) {
-            LOG.warn("the live migration of {} to this node failed: {}", hello.guest(), failed.toString());
-            refuse(hello.target() + ": " + MirrorNode.reason(failed));
+            ArrivalState state = new ArrivalState.Asked(node.clock().get());
+            TaskResult result = TaskResult.PENDING;
+            while (!state.isOver()) {
+                ArrivalSteps.Step step =
+                        ArrivalSteps.decide(state, facts(result), node.clock().get());
+                result = take(step, step.state() == state);
+                state = step.state();
+            }
         } finally {
+            closeMonitor();
             channel.close();
             ended.countDown();
         }
     }
 
-    private TwinVolume prepare() throws IOException, InterruptedException {
-        await(
-                "the log does not show it",
-                () -> node.migration(hello.guest(), epoch)
-                        .filter(open -> open.stage() == Migration.Stage.PREPARING
-                                && open.source()
-                                        .equals(new Runner(hello.source(), hello.sourceIncarnation(), hello.epoch()))
-                                && open.target().node().equals(hello.target())));
+    private ArrivalFacts facts(TaskResult result) {
+        // The guard is asked no more once QEMU is there, so the paused machine never waits for it.
+        if (start != ArrivalFacts.Start.AWAITS_MEMORY) {
+            mirror = mirrors.of(hello.volume(), epoch).orElse(null);
+            start = mirror == null ? ArrivalFacts.Start.NOT_ORDERED : startOf(mirror.machine());
+        }
+        return new ArrivalFacts(
+                node.known().apply(hello.guest()).orElse(null),
+                new Runner(hello.source(), hello.sourceIncarnation(), hello.epoch()),
+                new Runner(hello.target(), hello.targetIncarnation(), epoch),
+                result,
+                start,
+                channel.isClosed());
+    }
+
+    private static ArrivalFacts.Start startOf(LocalMachine machine) {
+        return machine.isThere().getAsBoolean()
+                        && Files.exists(machine.sockets().memory())
+                ? ArrivalFacts.Start.AWAITS_MEMORY
+                : ArrivalFacts.Start.ORDERED;
+    }
+
+    private TaskResult take(ArrivalSteps.Step step, boolean waits) {
+        try {
+            for (ArrivalAction action : step.actions()) {
+                carryOut(action, step.state());
+            }
+            if (waits) {
+                Thread.sleep(LOOK);
+            }
+            return TaskResult.DONE;
+        } catch (IOException | InterruptedException | RuntimeException failed) {
+            LOG.debug("a step of the live migration of {} failed", hello.guest(), failed);
+            return TaskResult.failed(String.valueOf(MirrorNode.reason(failed)));
+        }
+    }
+
+    private void carryOut(ArrivalAction action, ArrivalState state) throws IOException {
+        switch (action) {
+            case PREPARE_VOLUME -> prepare();
+            case SAY_PREPARED -> channel.say(MigrationChannel.Word.PREPARED, "");
+            case MIRROR_TO_SOURCE -> mirror.awaitArrival();
+            case LOAD_MEMORY -> load(mirror.machine());
+            case AWAIT_WORD -> {
+                channel.say(MigrationChannel.Word.LOADED, "");
+                channel.expect(MigrationChannel.Word.RUN);
+            }
+            case RUN_MACHINE -> takeOver(mirror.machine());
+            case REFUSE -> refuse(((ArrivalState.Refused) state).reason());
+        }
+    }
+
+    private void prepare() throws IOException {
         MirrorSession session = mirrors.session(hello.volume(), hello.epoch());
         Snapshot base = node.driver()
                 .find(hello.volume(), hello.snapshot())
@@ -96,7 +143,7 @@ final class Arrival implements Runnable {
         if (node.driver().hasLive(hello.volume())) {
             throw new IOException("another volume of it is in the way");
         }
-        TwinVolume twin = mirrors.twin(hello.guest(), hello.volume(), epoch, base);
+        twin = mirrors.twin(hello.guest(), hello.volume(), epoch, base);
         node.driver().promote(hello.volume(), new LiveOrigin(epoch, hello.targetIncarnation(), base.id()));
         twin.differsIn(Map.of());
         WriteLogReader log = node.store(hello.volume()).reader(session.request().number(), base);
@@ -104,50 +151,43 @@ final class Arrival implements Runnable {
             LOG.debug("{} has written more meanwhile", hello.guest());
         }
         session.feed(twin, log);
-        return twin;
     }
 
-    private void receive(MachineMirror mirror, TwinVolume twin) throws IOException {
-        LocalMachine machine = mirror.machine();
-        String address = machine.address().get();
-        try (MonitorDialog dialog = machine.monitor()) {
-            MigrationMonitor qemu = new MigrationMonitor(dialog);
-            for (String device : node.driver().isAtomic()
-                    ? List.<String>of()
-                    : machine.disks().values()) {
-                dialog.ask("transaction", "{\"actions\":[" + new DirtyBitmaps(dialog, device).adding(MARK) + "]}");
+    private void load(LocalMachine machine) throws IOException {
+        address = machine.address().get();
+        dialog = machine.monitor();
+        MigrationMonitor qemu = new MigrationMonitor(dialog);
+        for (String device :
+                node.driver().isAtomic() ? List.<String>of() : machine.disks().values()) {
+            dialog.ask("transaction", "{\"actions\":[" + new DirtyBitmaps(dialog, device).adding(MARK) + "]}");
+        }
+        channel.say(
+                MigrationChannel.Word.READY,
+                qemu.version() + "\n" + Files.readString(machine.sockets().likeness()) + "\n" + qemu.processor());
+        try (SocketChannel memory =
+                SocketChannel.open(UnixDomainSocketAddress.of(machine.sockets().memory()))) {
+            channel.receiveMemory(Channels.newOutputStream(memory));
+        }
+        if (!qemu.awaitEnd().equals("paused")) {
+            throw new IOException("QEMU has not taken the memory; see the guest's log");
+        }
+    }
+
+    private void takeOver(LocalMachine machine) throws IOException {
+        Map<String, BitSet> written = twin.takeOver();
+        // No snapshot begins before the driver knows what was written.
+        synchronized (mirror) {
+            Files.createFile(machine.sockets().arrived());
+            mirror.includeFirmware();
+            try {
+                resume(machine, new MigrationMonitor(dialog), address);
+            } finally {
+                mirror.arrive();
             }
-            channel.say(
-                    MigrationChannel.Word.READY,
-                    qemu.version() + "\n" + Files.readString(machine.sockets().likeness()) + "\n" + qemu.processor());
-            try (SocketChannel memory = SocketChannel.open(
-                    UnixDomainSocketAddress.of(machine.sockets().memory()))) {
-                channel.receiveMemory(Channels.newOutputStream(memory));
-            }
-            if (!qemu.awaitEnd().equals("paused")) {
-                throw new IOException("QEMU has not taken the memory; see the guest's log");
-            }
-            channel.say(MigrationChannel.Word.LOADED, "");
-            channel.expect(MigrationChannel.Word.RUN);
-            Map<String, BitSet> written = twin.takeOver();
-            // No snapshot begins before the driver knows what was written.
-            synchronized (mirror) {
-                Files.createFile(machine.sockets().arrived());
-                mirror.includeFirmware();
-                try {
-                    resume(machine, qemu, address);
-                } finally {
-                    mirror.announce();
-                }
-                for (String disk : machine.disks().keySet()) {
-                    node.driver()
-                            .machineArrived(
-                                    hello.volume(),
-                                    disk,
-                                    MARK,
-                                    hello.snapshot(),
-                                    written.getOrDefault(disk, new BitSet()));
-                }
+            for (String disk : machine.disks().keySet()) {
+                node.driver()
+                        .machineArrived(
+                                hello.volume(), disk, MARK, hello.snapshot(), written.getOrDefault(disk, new BitSet()));
             }
         }
     }
@@ -170,24 +210,22 @@ final class Arrival implements Runnable {
     }
 
     private void refuse(String why) {
+        LOG.warn("the live migration of {} to this node failed: {}", hello.guest(), why);
+        closeMonitor();
         try {
-            channel.say(MigrationChannel.Word.FAILED, why);
+            channel.say(MigrationChannel.Word.FAILED, hello.target() + ": " + why);
             channel.awaitEnd();
         } catch (IOException gone) {
             LOG.debug("its source is gone: {}", gone.toString());
         }
     }
 
-    private <T> T await(String otherwise, Supplier<Optional<T>> found) throws IOException, InterruptedException {
-        for (long begun = System.nanoTime();
-                !channel.isClosed() && System.nanoTime() - begun < PATIENCE.toNanos();
-                Thread.sleep(LOOK)) {
-            Optional<T> now = found.get();
-            if (now.isPresent()) {
-                return now.get();
-            }
+    private void closeMonitor() {
+        try (MonitorDialog _ = dialog) {
+            dialog = null;
+        } catch (IOException failed) {
+            LOG.debug("its monitor is closed: {}", failed.toString());
         }
-        throw new IOException(otherwise);
     }
 
     /** Cuts it; whether it touches the volume no more by then. */

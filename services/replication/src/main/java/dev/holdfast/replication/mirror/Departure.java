@@ -2,7 +2,12 @@ package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.migration.DepartureAction;
+import dev.holdfast.core.migration.DepartureFacts;
+import dev.holdfast.core.migration.DepartureState;
+import dev.holdfast.core.migration.DepartureSteps;
+import dev.holdfast.core.migration.TaskResult;
+import dev.holdfast.core.mirror.Delivery;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.lookup.Lack;
@@ -24,25 +29,24 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The source's part of one live migration, in a thread of its own. Until it hands over, every failure lets the machine run on. */
+/** Runs {@link DepartureSteps} for one live migration, in a thread of its own: gathers its facts, and carries out its actions. */
 final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     private static final Duration LOOK = Duration.ofMillis(20);
-    private static final Duration PROGRESS_EVERY = Duration.ofSeconds(1);
-    private static final Duration LONGEST_STALL = Duration.ofSeconds(30);
-    /** How often its whole memory may be sent. */
-    private static final int MOST_ROUNDS = 10;
+    private static final Duration RESUME_AGAIN = Duration.ofSeconds(1);
+    private static final Future<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** Another try would end alike. */
     private static final class Impossible extends IOException {
@@ -61,9 +65,21 @@ final class Departure {
     private final GuestState guest;
     private final Thread thread;
     private volatile String givenUp;
-    private volatile boolean needsMirror;
+    private volatile DepartureState state = new DepartureState.Ordered();
+    /** The last action of the state; null if it waits for something else. */
+    private Future<?> task;
+
+    private boolean hasTurn;
+    private MirrorLink link;
     private Map<Path, String> otherFiles;
-    private boolean wasSent;
+    private SnapshotOrder last;
+    private MigrationChannel channel;
+    private MigrationMonitor qemu;
+    private ServerSocketChannel memory;
+    private TwinVolume twin;
+    private MirrorSession back;
+    private Duration sendingSince;
+    private long sentBytes;
 
     Departure(MirrorNode node, Mirrors mirrors, MachineMirror mirror, RunSnapshots snapshots, GuestState guest) {
         this.node = node;
@@ -72,7 +88,6 @@ final class Departure {
         this.machine = mirror.machine();
         this.snapshots = snapshots;
         this.guest = guest;
-        this.needsMirror = true;
         this.thread =
                 Thread.ofPlatform().daemon().name("departure-" + guest.name()).start(this::run);
     }
@@ -86,7 +101,7 @@ final class Departure {
     }
 
     boolean needsMirror() {
-        return needsMirror && givenUp == null;
+        return state.needsMirror() && givenUp == null;
     }
 
     void giveUp(String why) {
@@ -95,24 +110,79 @@ final class Departure {
 
     private void run() {
         try {
-            requirePossible();
-            await(mirrors.departures()::tryAcquire);
-            try {
-                migrate();
-            } finally {
-                mirrors.departures().release();
+            TaskResult result = TaskResult.PENDING;
+            while (!state.isOver()) {
+                result = take(
+                        DepartureSteps.decide(state, facts(result), node.clock().get()));
             }
+        } finally {
+            hangUp();
+        }
+    }
+
+    private DepartureFacts facts(TaskResult result) {
+        return new DepartureFacts(
+                node.known().apply(guest.name()).orElse(null),
+                target(),
+                result,
+                givenUp,
+                mirror.generationTo(target().node()),
+                last == null ? Delivery.NOT_ASKED : last.delivery(),
+                guest.machineBytes(),
+                sentBytes);
+    }
+
+    /** Returns as soon as the task is over, so a paused machine waits for no look. */
+    private TaskResult take(DepartureSteps.Step step) {
+        if (step.state().getClass() != state.getClass()) {
+            task = step.actions().isEmpty() ? null : DONE;
+        }
+        state = step.state();
+        try {
+            for (DepartureAction action : step.actions()) {
+                carryOut(action);
+            }
+            if (task == null) {
+                Thread.sleep(LOOK);
+                return TaskResult.PENDING;
+            }
+            task.get(LOOK.toNanos(), TimeUnit.NANOSECONDS);
+            return TaskResult.DONE;
+        } catch (TimeoutException notYet) {
+            return TaskResult.PENDING;
         } catch (IOException | ExecutionException | InterruptedException | RuntimeException failed) {
-            LOG.info("the live migration of {} failed: {}", guest.name(), failed.toString());
-            needsMirror = false;
-            if (Files.notExists(machine.sockets().handedOver())) {
-                node.report(
-                        machine.start(),
-                        target().epoch(),
-                        failed instanceof Impossible ? Outcome.IMPOSSIBLE : Outcome.FAILED,
-                        givenUp == null ? MirrorNode.reason(failed) : givenUp);
-                runOn();
+            LOG.debug("a step of the live migration of {} failed", guest.name(), failed);
+            String why = String.valueOf(MirrorNode.reason(failed));
+            boolean isImpossible = failed instanceof Impossible || failed.getCause() instanceof Impossible;
+            return isImpossible ? TaskResult.impossible(why) : TaskResult.failed(why);
+        }
+    }
+
+    private void carryOut(DepartureAction action) throws IOException {
+        switch (action) {
+            case CHECK_MACHINE -> requirePossible();
+            case TAKE_TURN -> {
+                hasTurn = mirrors.departures().tryAcquire();
+                task = hasTurn ? DONE : null;
             }
+            case TAKE_LAST_SNAPSHOT -> takeLastSnapshot();
+            case PREPARE_TARGET -> prepareTarget();
+            case REPORT_PREPARED -> node.report(machine.start(), target().epoch(), Outcome.PREPARED, null);
+            case COMPARE_TARGET -> task = beside(this::compareTarget);
+            case SEND_MEMORY -> sendMemory();
+            case MEASURE -> measure();
+            case SETTLE -> settle();
+            case HAND_OVER -> mirror.handOver(target().node(), state.generation());
+            case FOLLOW_TARGET -> followTarget();
+            case END_MACHINE -> quit(qemu.qemu());
+            case SAY_RUN -> {
+                channel.say(MigrationChannel.Word.RUN, "");
+                channel.awaitEnd();
+            }
+            case HANG_UP -> hangUp();
+            case REPORT_FAILURE -> report((DepartureState.Stays) state);
+            case RESUME_MACHINE -> resume();
+            case RESUME_SNAPSHOTS -> snapshots.resume();
         }
     }
 
@@ -128,75 +198,24 @@ final class Departure {
         }
     }
 
-    /** Only the log says that the run is over: a guard may be silent for a moment. */
-    private void runOn() {
-        boolean mayBePaused = wasSent;
-        while (mayBePaused) {
-            try {
-                stay(machine);
-                mayBePaused = false;
-            } catch (IOException failed) {
-                LOG.warn("{} may still be paused: {}", guest.name(), failed.getMessage());
-                LockSupport.parkNanos(PROGRESS_EVERY.toNanos());
-                mayBePaused = !mirror.isClosed();
-            }
-        }
-        snapshots.resume();
-    }
-
-    private void migrate() throws IOException, ExecutionException, InterruptedException {
-        String to = target().node();
-        await(() -> mirror.linkTo(to).isPresent());
-        MirrorLink link = mirror.linkTo(to).orElseThrow();
-        needsMirror = false;
+    private void takeLastSnapshot() throws IOException {
+        link = mirror.linkTo(target().node(), state.generation());
         otherFiles = machine.otherFiles();
-        Snapshot last = replicate(to);
-        try (MigrationChannel channel = new MigrationChannel(node.peers()
-                        .open(
-                                machine.start(),
-                                to,
-                                target().incarnation(),
-                                last.id(),
-                                Tunnel.Kind.MIGRATION,
-                                target().epoch()));
-                MonitorDialog dialog = machine.monitor()) {
-            MigrationMonitor qemu = new MigrationMonitor(dialog);
-            await(beside(() -> channel.expect(MigrationChannel.Word.PREPARED)));
-            node.report(machine.start(), target().epoch(), Outcome.PREPARED, null);
-            requireAlike(
-                    qemu,
-                    await(beside(() -> channel.expect(MigrationChannel.Word.READY)))
-                            .lines()
-                            .toList());
-            TwinVolume twin = mirrors.twin(guest.name(), machine.volume(), target().epoch(), last);
-            sendMemory(qemu, channel, last);
-            handOver(qemu, channel, link, twin);
-            channel.awaitEnd();
-        }
+        last = SnapshotOrder.place(snapshots, target().node(), true);
+        task = last.taken();
     }
 
-    /** Returns the last snapshot of this run, once the log shows that the mirror on that node completes it. */
-    private Snapshot replicate(String to) throws IOException, ExecutionException, InterruptedException {
-        Snapshot last = await(snapshots.take(to, true));
-        int failures = snapshots.failures(to);
-        BooleanSupplier isThere =
-                () -> snapshots.arrived(to).filter(last::equals).isPresent()
-                        && node.known()
-                                .apply(guest.name())
-                                .filter(now -> now.isMirroredOn(to))
-                                .isPresent();
-        await(() -> isThere.getAsBoolean()
-                || snapshots.failures(to) > failures + 2
-                || snapshots.isDropped(to, last)
-                || mirror.linkTo(to).isEmpty());
-        if (!isThere.getAsBoolean()) {
-            throw new IOException("its disks do not reach " + to + "; see 'replicas'");
-        }
-        return last;
+    private void prepareTarget() throws IOException {
+        Runner to = target();
+        String snapshot = last.taken().resultNow().id();
+        channel = new MigrationChannel(node.peers()
+                .open(machine.start(), to.node(), to.incarnation(), snapshot, Tunnel.Kind.MIGRATION, to.epoch()));
+        qemu = new MigrationMonitor(machine.monitor());
+        task = beside(() -> channel.expect(MigrationChannel.Word.PREPARED));
     }
 
-    /** @param there version, devices and processor */
-    private void requireAlike(MigrationMonitor qemu, List<String> there) throws IOException {
+    private Void compareTarget() throws IOException {
+        List<String> there = channel.expect(MigrationChannel.Word.READY).lines().toList();
         if (Long.parseLong(there.get(0)) < qemu.version()) {
             throw new Impossible(target().node() + " has an older QEMU");
         }
@@ -210,61 +229,43 @@ final class Departure {
         if (!qemu.status().equals("running")) {
             throw new IOException("it is paused");
         }
+        return null;
     }
 
-    private void sendMemory(MigrationMonitor qemu, MigrationChannel channel, Snapshot last)
-            throws IOException, ExecutionException, InterruptedException {
+    private void sendMemory() throws IOException {
+        twin = mirrors.twin(
+                guest.name(), machine.volume(), target().epoch(), last.taken().resultNow());
+        memory = machine.sockets().listen(machine.sockets().memory());
+        task = beside(() -> {
+            try (SocketChannel from = memory.accept()) {
+                channel.sendMemory(Channels.newInputStream(from));
+                return null;
+            }
+        });
         long asked = guest.move().bytesPerSecond();
-        try (ServerSocketChannel listening =
-                machine.sockets().listen(machine.sockets().memory())) {
-            Future<Void> sent = beside(() -> {
-                try (SocketChannel memory = listening.accept()) {
-                    channel.sendMemory(Channels.newInputStream(memory));
-                    return null;
-                }
-            });
-            wasSent = true;
-            qemu.begin(
-                    machine.sockets().memory(), asked > 0 ? asked : node.peers().bytesPerSecond());
-            follow(qemu, sent, last);
-        }
+        qemu.begin(machine.sockets().memory(), asked > 0 ? asked : node.peers().bytesPerSecond());
+        sendingSince = node.clock().get();
     }
 
-    private void follow(MigrationMonitor qemu, Future<Void> sent, Snapshot last)
-            throws IOException, ExecutionException, InterruptedException {
-        Duration begun = node.clock().get();
-        Duration moved = begun;
-        long before = 0;
-        while (!isDoneWithin(sent, PROGRESS_EVERY)) {
-            QemuMessage progress = qemu.progress();
-            Duration now = node.clock().get();
-            long bytes = progress.number("transferred").orElse(0);
-            moved = bytes > before ? now : moved;
-            before = bytes;
-            if (bytes > MOST_ROUNDS * guest.machineBytes()) {
-                throw new IOException("it writes to its memory faster than that can be sent");
-            }
-            if (now.minus(moved).compareTo(LONGEST_STALL) > 0) {
-                throw new IOException("its memory does not get through");
-            }
-            node.reports()
-                    .accept(new ReplicaReport.TransferUnderWay(
-                            guest.name(),
-                            machine.start().node(),
-                            machine.start().incarnation(),
-                            target().node(),
-                            last,
-                            bytes,
-                            bytes + progress.number("remaining").orElse(0),
-                            now.minus(begun),
-                            now));
-        }
+    private void measure() throws IOException {
+        QemuMessage progress = qemu.progress();
+        Duration now = node.clock().get();
+        sentBytes = progress.number("transferred").orElse(0);
+        node.reports()
+                .accept(new ReplicaReport.TransferUnderWay(
+                        guest.name(),
+                        machine.start().node(),
+                        machine.start().incarnation(),
+                        target().node(),
+                        last.taken().resultNow(),
+                        sentBytes,
+                        sentBytes + progress.number("remaining").orElse(0),
+                        now.minus(sendingSince),
+                        now));
     }
 
-    /** The machine stands still all through this. */
-    private void handOver(MigrationMonitor qemu, MigrationChannel channel, MirrorLink link, TwinVolume twin)
-            throws IOException, ExecutionException, InterruptedException {
-        Future<Void> flushed = link.flush();
+    private void settle() throws IOException {
+        task = link.flush();
         // In this order: a machine whose write failed is resumed by recovery.
         if (qemu.hasFailedWrite() || !qemu.awaitEnd().equals("postmigrate")) {
             throw new IOException("QEMU could not send its memory: "
@@ -273,15 +274,45 @@ final class Departure {
         if (!machine.otherFiles().equals(otherFiles)) {
             throw new IOException("another file in its volume has changed meanwhile");
         }
-        MirrorSession back = mirrors.session(machine.volume(), target().epoch());
+        back = mirrors.session(machine.volume(), target().epoch());
         channel.expect(MigrationChannel.Word.LOADED);
-        await(flushed);
-        mirror.handOver(target().node(), link);
+    }
+
+    private void followTarget() throws IOException {
         machine.disks().keySet().forEach(file -> link.written().putIfAbsent(file, new BitSet()));
         twin.differsIn(link.written());
         back.feed(twin, null);
-        quit(qemu.qemu());
-        channel.say(MigrationChannel.Word.RUN, "");
+    }
+
+    private void hangUp() {
+        Optional.ofNullable(channel).ifPresent(MigrationChannel::close);
+        try (MonitorDialog _ = qemu == null ? null : qemu.qemu();
+                ServerSocketChannel _ = memory) {
+            if (hasTurn) {
+                hasTurn = false;
+                mirrors.departures().release();
+            }
+        } catch (IOException failed) {
+            LOG.debug("its sockets are closed: {}", failed.toString());
+        }
+    }
+
+    private void report(DepartureState.Stays stays) {
+        LOG.info("the live migration of {} failed: {}", guest.name(), stays.reason());
+        node.report(machine.start(), target().epoch(), stays.outcome(), stays.reason());
+    }
+
+    /** Only the log says that the run is over: a guard may be silent for a moment. */
+    private void resume() {
+        do {
+            try {
+                stay(machine);
+                return;
+            } catch (IOException failed) {
+                LOG.warn("{} may still be paused: {}", guest.name(), failed.getMessage());
+                LockSupport.parkNanos(RESUME_AGAIN.toNanos());
+            }
+        } while (!mirror.isClosed());
     }
 
     /** QEMU may end before it answers. */
@@ -300,14 +331,12 @@ final class Departure {
         }
     }
 
-    /** Ends a machine that was handed over, if whoever did that is gone. The departure is null in a later process. */
-    static void finishFor(LocalMachine machine, Departure departure) {
-        if (departure == null || departure.isOver()) {
-            try (MonitorDialog qemu = machine.monitor()) {
-                quit(qemu);
-            } catch (IOException ended) {
-                LOG.debug("QEMU has ended: {}", ended.toString());
-            }
+    /** Ends a machine that was handed over, when whoever did that is gone. */
+    static void finishFor(LocalMachine machine) {
+        try (MonitorDialog qemu = machine.monitor()) {
+            quit(qemu);
+        } catch (IOException ended) {
+            LOG.debug("QEMU has ended: {}", ended.toString());
         }
     }
 
@@ -315,40 +344,5 @@ final class Departure {
         FutureTask<T> task = new FutureTask<>(work);
         Thread.ofPlatform().daemon().name("migration").start(task);
         return task;
-    }
-
-    private <T> T await(Future<T> work) throws IOException, ExecutionException, InterruptedException {
-        boolean isDone = false;
-        while (!isDone) {
-            isDone = isDoneWithin(work, LOOK);
-        }
-        return work.get();
-    }
-
-    private boolean isDoneWithin(Future<?> work, Duration time)
-            throws IOException, ExecutionException, InterruptedException {
-        requireWanted();
-        try {
-            work.get(time.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException notYet) {
-            return false;
-        }
-    }
-
-    private void await(BooleanSupplier condition) throws IOException, InterruptedException {
-        while (!condition.getAsBoolean()) {
-            requireWanted();
-            Thread.sleep(LOOK);
-        }
-    }
-
-    private void requireWanted() throws IOException {
-        if (givenUp != null
-                || node.migration(guest.name(), target().epoch())
-                        .filter(open -> open.failure() == null)
-                        .isEmpty()) {
-            throw new IOException("it is given up");
-        }
     }
 }

@@ -46,7 +46,7 @@ final class FirmwareFiles {
                 .toList();
     }
 
-    /** Hands on what has changed since the last call, and says whether anything has. */
+    /** Hands on what has changed since the last call, and says whether anything has. After a failure the next call makes up for it. */
     boolean sendChanges(Consumer<Change> changes) throws IOException {
         boolean any = false;
         for (String file : files) {
@@ -54,8 +54,13 @@ final class FirmwareFiles {
                 if (!Files.getLastModifiedTime(live.resolve(file)).equals(settled.get(file))) {
                     any |= send(file, read(file), changes);
                 }
-            } catch (NoSuchFileException notYet) {
+            } catch (IOException unreadable) {
                 settled.remove(file);
+                // The TPM makes its file anew with each change. QEMU would go on writing to variables that have no
+                // name.
+                if (!(file.equals(TPM) && unreadable instanceof NoSuchFileException)) {
+                    throw unreadable;
+                }
             }
         }
         return any;

@@ -12,9 +12,11 @@ import dev.holdfast.qemu.command.UefiFiles;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -51,7 +53,7 @@ record LocalMachine(
     }
 
     /** Whether a start with that specification would give the devices that it has now. */
-    boolean hasDevicesOf(GuestSpec wanted) {
+    boolean hasDevicesOf(GuestSpec wanted) throws IOException {
         return wanted.machine() != null
                 && devices(start.spec().machine()).equals(devices(wanted.machine()))
                 && !hasToGrow(wanted);
@@ -67,14 +69,27 @@ record LocalMachine(
     }
 
     /** Whether one of its disks is smaller than specified. */
-    boolean hasToGrow(GuestSpec wanted) {
-        return wanted.machine() != null
-                && wanted.machine().disks().stream()
-                        .filter(disk -> start.spec().machine().disks().stream()
-                                .anyMatch(own -> own.file().equals(disk.file())))
-                        .anyMatch(disk -> disk.sizeBytes() != null
-                                && disk.sizeBytes()
-                                        > live.resolve(disk.file()).toFile().length());
+    boolean hasToGrow(GuestSpec wanted) throws IOException {
+        for (MachineDisk disk : wanted.machine() == null
+                ? List.<MachineDisk>of()
+                : wanted.machine().disks()) {
+            boolean isOwn = start.spec().machine().disks().stream()
+                    .anyMatch(own -> own.file().equals(disk.file()));
+            if (isOwn && disk.sizeBytes() != null && disk.sizeBytes() > Files.size(live.resolve(disk.file()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Fails unless its folder can be listed, each disk opened for writing, and its firmware's files read. It changes nothing. */
+    void requireSoundVolume() throws IOException {
+        FileTree.children(live);
+        for (String disk : disks().keySet()) {
+            FileChannel.open(live.resolve(disk), StandardOpenOption.READ, StandardOpenOption.WRITE)
+                    .close();
+        }
+        new FirmwareFiles(live, start.spec().machine()).sendChanges(_ -> {});
     }
 
     MonitorDialog monitor() throws IOException {

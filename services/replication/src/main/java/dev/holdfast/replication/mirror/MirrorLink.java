@@ -3,11 +3,12 @@ package dev.holdfast.replication.mirror;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.mirror.Change;
-import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -18,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * The owner's end of one generation of a mirror. A change counts as written when the other node has confirmed it. Once the link
- * has failed, changes wait until it is released; it never comes back (rule M5).
+ * has failed, changes wait until it is released; it never comes back (rule M5). A local error never fails it.
  */
 public final class MirrorLink {
     /** For one change. */
@@ -34,7 +35,11 @@ public final class MirrorLink {
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, BitSet> written = new HashMap<>();
     private final Change own = new Change();
+    /** Flushes of QEMU that wait until the firmware's files can be read. QEMU has a limit on requests in flight. */
+    private final List<Runnable> held = new ArrayList<>();
+
     private FirmwareFiles firmware;
+    private volatile boolean isFirmwareUnreadable;
     /** Null if anything was sent after it. */
     private CompletableFuture<Void> lastFlush;
 
@@ -46,7 +51,7 @@ public final class MirrorLink {
     private volatile long lastCut;
     private volatile long bytesSinceCut;
 
-    /** @param news runs when it has failed, or the other node wants to leave */
+    /** @param news runs when it has failed, begins to hold flushes, or the other node wants to leave */
     public MirrorLink(Tunnel tunnel, Runnable news) {
         this.tunnel = tunnel;
         this.news = news;
@@ -68,7 +73,11 @@ public final class MirrorLink {
             flushesEachWrite = unflushed == 1;
             unflushed = 0;
             sendFirmware();
-            (lastFlush == null || failure.get() != null ? sendFlush() : lastFlush).thenRun(done);
+            if (holdsFlushes()) {
+                held.add(done);
+            } else {
+                (lastFlush == null || failure.get() != null ? sendFlush() : lastFlush).thenRun(done);
+            }
         } else {
             transmit(change, done);
             if (++unflushed == 1 && flushesEachWrite) {
@@ -113,15 +122,33 @@ public final class MirrorLink {
         }
     }
 
+    /** Returns whether a flush has to follow. */
     private boolean sendFirmware() {
-        try {
-            return firmware != null
-                    && failure.get() == null
-                    && firmware.sendChanges(change -> transmit(change, () -> {}));
-        } catch (IOException unreadable) {
-            fail(Failure.describe(unreadable));
+        if (firmware == null || failure.get() != null) {
             return false;
         }
+        boolean wasUnreadable = isFirmwareUnreadable;
+        try {
+            boolean hasChanged = firmware.sendChanges(change -> transmit(change, () -> {}));
+            isFirmwareUnreadable = false;
+            if (wasUnreadable) {
+                CompletableFuture<Void> flushed = sendFlush();
+                held.forEach(flushed::thenRun);
+                held.clear();
+            }
+            return hasChanged;
+        } catch (IOException unreadable) {
+            isFirmwareUnreadable = true;
+            if (!wasUnreadable) {
+                news.run();
+            }
+            return false;
+        }
+    }
+
+    /** Whether flushes wait because the firmware's files cannot be read. Each flush and each ping tries again. */
+    boolean holdsFlushes() {
+        return isFirmwareUnreadable && failure.get() == null;
     }
 
     /** The snapshot of that sequence is taken after this. */
@@ -201,6 +228,8 @@ public final class MirrorLink {
         synchronized (this) {
             released = true;
             confirm(unconfirmed.size());
+            held.forEach(Runnable::run);
+            held.clear();
         }
     }
 

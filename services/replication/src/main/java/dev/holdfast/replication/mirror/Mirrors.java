@@ -9,6 +9,7 @@ import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,8 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private final Set<MirrorSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<String, Arrival> arrivals = new ConcurrentHashMap<>();
     private final Map<String, TwinVolume> twins = new ConcurrentHashMap<>();
-    private final Map<String, String> guests = new ConcurrentHashMap<>();
+    /** Whether a volume may have write logs here. One without an entry is looked at, as all are after a restart. */
+    private final Map<String, Boolean> hasLogs = new ConcurrentHashMap<>();
     /** One at a time: together none might ever catch up with its machine. */
     private final Semaphore departures = new Semaphore(1);
 
@@ -55,7 +57,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     public void own(StartGuest start, RunSnapshots snapshots, Supplier<String> address, BooleanSupplier isThere) {
         String volume = start.spec().storageName();
         Optional.ofNullable(owned.remove(volume)).ifPresent(MachineMirror::close);
-        watch(start.guest(), volume);
+        hasLogs.remove(volume);
         LocalMachine machine =
                 new LocalMachine(start, node.driver().livePath(volume), node.sockets(start.guest()), address, isThere);
         owned.put(volume, new MachineMirror(node, this, machine, snapshots));
@@ -82,7 +84,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         }
         MirrorSession session = new MirrorSession(request, tunnel, node.store(volume));
         sessions.add(session);
-        watch(request.hello().guest(), volume);
+        hasLogs.remove(volume);
         return () -> {
             session.run();
             sessions.remove(session);
@@ -96,7 +98,19 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         } catch (IOException failed) {
             LOG.warn("the write log of {} was not shortened: {}", hello.guest(), Failure.describe(failed));
         }
-        watch(hello.guest(), hello.volume());
+        hasLogs.remove(hello.volume());
+    }
+
+    /** A replica has found no room. Write logs that no promotion can name make way for it. */
+    public synchronized void makeRoom(Hello hello) {
+        GuestState guest = node.known().apply(hello.guest()).orElse(null);
+        try {
+            if (guest != null && guest.spec().storageName().equals(hello.volume())) {
+                node.store(hello.volume()).deleteNeverReplayed(guest, openGenerations(hello.volume()));
+            }
+        } catch (IOException failed) {
+            LOG.warn("an old write log of {} stays: {}", hello.guest(), Failure.describe(failed));
+        }
     }
 
     /** Rule M8: ends all that could write to the volume, or to a log of a run before that epoch. False if something lives on. */
@@ -177,30 +191,24 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         }
     }
 
-    private void watch(String guest, String volume) {
-        if (node.store(volume).exists()) {
-            guests.put(volume, guest);
-        }
+    private List<Long> openGenerations(String volume) {
+        return sessionsOf(volume).map(each -> each.request().number()).toList();
     }
 
-    private void tidy() {
+    /** Runs each second. */
+    synchronized void tidy() {
         twins.forEach((volume, twin) -> closeTwin(volume, twin.isWanted() ? null : twin));
-        guests.forEach((volume, name) -> {
+        for (GuestState guest : node.peers().guests().get()) {
+            String volume = guest.spec().storageName();
             try {
-                GuestState guest = node.known().apply(name).orElse(null);
-                if (guest != null && guest.spec().storageName().equals(volume)) {
-                    node.store(volume)
-                            .tidy(
-                                    guest,
-                                    sessionsOf(volume)
-                                            .map(each -> each.request().number())
-                                            .toList());
+                if (hasLogs.computeIfAbsent(volume, _ -> node.store(volume).exists())) {
+                    node.store(volume).tidy(guest, openGenerations(volume));
                 }
             } catch (IOException | RuntimeException failed) {
-                LOG.warn("an old write log of {} stays: {}", name, Failure.describe(failed));
-                guests.remove(volume);
+                LOG.warn("an old write log of {} stays: {}", guest.name(), Failure.describe(failed));
+                hasLogs.put(volume, false);
             }
-        });
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Has QEMU send each write of a machine to the relay, or no longer. To be changed only while writes may go on alone. */
@@ -32,6 +33,14 @@ final class RelayedDisks implements Closeable {
 
     void sendTo(MirrorLink next) {
         link = next;
+    }
+
+    /** Ends the link, and lets all writes go on. Rule M2 says when. */
+    void release() {
+        if (link != null) {
+            link.release();
+            link = null;
+        }
     }
 
     void attach() throws IOException {
@@ -63,6 +72,15 @@ final class RelayedDisks implements Closeable {
     /** Whether a disk came or grew while they were attached. */
     boolean haveChanged() throws IOException {
         return relay != null && !exports.equals(exports());
+    }
+
+    /** Fails if a disk is smaller than it was attached: nothing of ours cuts one. */
+    void requireWhole() throws IOException {
+        for (DiskRelay.Export disk : relay == null ? List.<DiskRelay.Export>of() : exports.values()) {
+            if (Files.size(machine.live().resolve(disk.file())) < disk.bytes()) {
+                throw new IOException(disk.file() + " has become smaller");
+            }
+        }
     }
 
     /** Writes that waited for an earlier process go on from here. */

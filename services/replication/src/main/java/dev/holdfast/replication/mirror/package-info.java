@@ -1,5 +1,7 @@
 /**
- * Synchronous mirrors and live migration; docs/protocol-extensions.md has their rules.
+ * Synchronous mirrors and live migration; docs/protocol-extensions.md has their rules. Nothing is decided here:
+ * {@code MachineMirror} runs {@code core.mirror.Mirroring}, and {@code Departure} and {@code Arrival} run the steps of
+ * {@code core.migration}.
  *
  * <pre>
  * owner:  QEMU - DiskRelay - MirrorLink ===== MirrorSession - WriteLog, and during a live migration TwinVolume

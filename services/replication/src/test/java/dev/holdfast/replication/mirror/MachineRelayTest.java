@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.QemuProgram;
@@ -34,9 +38,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -46,6 +53,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The disk of a real QEMU, which is told what to write, and its mirror on a second store. */
 @Tag("long")
@@ -189,6 +198,112 @@ class MachineRelayTest {
         assertThatThrownBy(() ->
                         new Disks(owner.live()).prepare(machine.start().spec().machine()))
                 .hasMessageContaining("another QEMU");
+    }
+
+    @Test
+    void firmwareThatCannotBeReadHoldsFlushesAndKeepsTheLink() throws Exception {
+        link.cut(1);
+        Snapshot replica = target.receiveWhole(owner.stream(
+                        Optional.empty(), owner.snapshot(1, 1).snapshot().id()))
+                .snapshot();
+        Path variables = owner.live().resolve(FILES.get(1));
+        Files.delete(variables);
+        Files.createDirectory(variables);
+
+        Future<?> flushed = waiting(() -> io("write -f -q -P 7 0 4k"));
+        assertThat(link.failure()).isEmpty();
+
+        Path mended = Files.writeString(folder.resolve("variables"), "mended".repeat(4000));
+        Files.delete(variables);
+        Files.move(mended, variables);
+        assertThat(flushed).succeedsWithin(PATIENCE);
+        target.promote(2);
+        store().complete(new Mirror(1, 1, Mirror.Stage.IN_SYNC, "b", replica, null, 1), replica, 2);
+        assertThat(target.live().resolve(FILES.get(1))).hasSameBinaryContentAs(variables);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"uefi-variables.fd", "system.raw"})
+    void aRestartedServiceReportsNoLossWhileAFileOfItsVolumeIsUnusable(String name) throws Exception {
+        disks.close();
+        Path file = owner.live().resolve(name);
+        Path away = Files.move(file, folder.resolve("away"));
+        Files.createDirectory(file);
+        GuestState guest = Stream.of(
+                        new GuestEvent.GuestDeclared(
+                                Store.GUEST, machine.start().spec()),
+                        machine.start(),
+                        new GuestEvent.StartConfirmed(Store.GUEST, machine.runner()))
+                .reduce(ClusterState.EMPTY, Fold::apply, (_, last) -> last)
+                .guests()
+                .get(Store.GUEST);
+        BlockingQueue<ReplicaReport> reports = new LinkedBlockingQueue<>();
+        Peers peers = new Peers(List::of, List::of, _ -> null, PATIENCE, 0);
+        MirrorNode node = new MirrorNode(
+                owner.driver, () -> folder, peers, _ -> Optional.of(guest), reports::add, _ -> true, () -> PATIENCE);
+        try (Mirrors mirrors = new Mirrors(node)) {
+            MachineMirror mirror = new MachineMirror(node, mirrors, machine, new NoSnapshots());
+            try {
+                Future<?> reported = waiting(reports::take);
+
+                Files.delete(file);
+                Files.move(away, file);
+                assertThat(reported).succeedsWithin(PATIENCE).asString().contains("restarted");
+            } finally {
+                mirror.close();
+            }
+        }
+    }
+
+    @Test
+    void aDiskThatIsMissingOrCutIsDamagedAndNotOneThatHasToGrow() throws Exception {
+        Path disk = owner.live().resolve(FILES.getFirst());
+        MachineSpec spec = machine.start().spec().machine();
+        GuestSpec sized = machine.start()
+                .spec()
+                .with(
+                        GuestSpec::machine,
+                        spec.with(
+                                MachineSpec::disks,
+                                List.of(spec.disks().getFirst().with(MachineDisk::sizeBytes, Files.size(disk)))));
+        machine.requireSoundVolume();
+        disks.requireWhole();
+
+        Files.write(disk, new byte[0]);
+        assertThatThrownBy(disks::requireWhole).hasMessageContaining("smaller");
+
+        Files.delete(disk);
+        assertThatThrownBy(() -> machine.hasToGrow(sized)).isInstanceOf(IOException.class);
+        assertThatThrownBy(machine::requireSoundVolume).isInstanceOf(IOException.class);
+    }
+
+    /** Of a run that has no other node. */
+    private static final class NoSnapshots implements RunSnapshots {
+        @Override
+        public void listen(Listener listener) {}
+
+        @Override
+        public CompletableFuture<Snapshot> take(String node, boolean isLast) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void resume() {}
+
+        @Override
+        public Optional<Snapshot> arrived(String node) {
+            return Optional.empty();
+        }
+
+        @Override
+        public int failures(String node) {
+            return 0;
+        }
+
+        @Override
+        public boolean isDropped(String node, Snapshot snapshot) {
+            return true;
+        }
     }
 
     private static Future<?> waiting(Callable<?> work) {

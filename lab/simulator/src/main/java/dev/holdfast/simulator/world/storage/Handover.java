@@ -1,170 +1,176 @@
 package dev.holdfast.simulator.world.storage;
 
-import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.migration.DepartureAction;
+import dev.holdfast.core.migration.DepartureFacts;
+import dev.holdfast.core.migration.DepartureState;
+import dev.holdfast.core.migration.DepartureSteps;
+import dev.holdfast.core.migration.TaskResult;
+import dev.holdfast.core.mirror.MirrorFacts;
+import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.mutation.Parts.Slip;
 import dev.holdfast.simulator.world.Chance;
-import java.util.Optional;
+import dev.holdfast.simulator.world.storage.MigrationChannel.Word;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** What one run does in a live migration, as its source or its target. */
+/** The source's part of each live migration of one run: the product's {@link DepartureSteps} on a simulated node. */
 final class Handover {
-    private static final long PATIENCE = 10 * Chance.SECOND;
-
-    private enum Step {
-        NONE,
-        MIRRORING,
-        PREPARING,
-        PREPARED,
-        SENDING
-    }
+    private static final int IMPOSSIBLE_ONCE_IN = 20;
 
     private final MirroredRun run;
-    private Step step = Step.NONE;
     private Runner target;
-    private MirrorConnection connection;
-    private long until;
-    private boolean hasArrived;
-    private boolean isOrphan;
+    private DepartureState state = new DepartureState.Left();
+    private Supplier<TaskResult> task;
+    private String givenUp;
+    private MirroredRun.Order last;
+    private MigrationChannel channel;
+    private boolean holdsSnapshots;
 
     Handover(MirroredRun run) {
         this.run = run;
     }
 
     boolean holdsSnapshots() {
-        return step.compareTo(Step.PREPARING) >= 0 || run.start.incoming() != null && !run.isRecorded();
+        return holdsSnapshots;
     }
 
-    /** @param known the guest as this node has read it; null for not at all */
-    void step(GuestState known) {
-        if (run.start.incoming() != null && !hasArrived) {
-            awaitSource();
-            return;
+    MirrorFacts.Role role() {
+        if (!state.isOver()) {
+            return state.needsMirror() && givenUp == null ? MirrorFacts.Role.NEEDS_MIRROR : MirrorFacts.Role.DEPARTING;
         }
-        Optional<Migration> open = Optional.ofNullable(known)
-                .flatMap(GuestState::openMigration)
-                .filter(each -> each.source().epoch() == run.start.epoch() && each.failure() == null);
-        if (step == Step.NONE) {
-            open.filter(each -> !each.target().equals(target)).ifPresent(this::begin);
-        } else if (open.filter(each -> each.target().equals(target)).isEmpty()
-                || run.life.world.now() > until
-                || step != Step.MIRRORING && run.open() != connection) {
-            giveUp();
-        } else if (step == Step.MIRRORING && known.isMirroredOn(target.node())) {
-            prepare(known.mirror());
-        } else if (step == Step.PREPARED) {
-            send();
+        Reception reception = run.life.replication.receptions.get(run.start.guest());
+        return reception != null && reception.isUnderWay(run.start.epoch())
+                ? MirrorFacts.Role.ARRIVING
+                : MirrorFacts.Role.NONE;
+    }
+
+    /** @param node null for any */
+    void giveUp(String node, String why) {
+        if (target != null && (node == null || node.equals(target.node()))) {
+            givenUp = why;
         }
     }
 
-    private void begin(Migration migration) {
-        target = migration.target();
-        step = Step.MIRRORING;
-        until = run.life.world.now() + PATIENCE;
-    }
-
-    private void giveUp() {
-        step = Step.NONE;
-        run.volume().isPaused = false;
-        report(target.epoch(), run.life.world.chance.oneIn(4) ? Outcome.IMPOSSIBLE : Outcome.FAILED);
-    }
-
-    private void prepare(Mirror recorded) {
-        MirrorConnection used = run.open();
-        if (used == null || used.volume().logs.get(recorded.epoch() + "-" + recorded.generation()) != used.log) {
-            return;
+    void departIfDue() {
+        if (state.isOver() && run.known() != null) {
+            DepartureSteps.due(run.known(), run.duty(), target).ifPresent(this::depart);
         }
-        connection = used;
-        step = Step.PREPARING;
+    }
+
+    private void depart(Runner to) {
+        target = to;
+        state = new DepartureState.Ordered();
+        task = () -> TaskResult.PENDING;
+        givenUp = null;
+        last = null;
+        channel = new MigrationChannel(run.life);
+        look();
+    }
+
+    private void look() {
+        GuestState guest = run.known();
+        TaskResult result = task.get();
+        DepartureFacts facts = new DepartureFacts(
+                guest,
+                target,
+                result,
+                givenUp,
+                run.duty().generationTo(target.node()),
+                run.follow(last),
+                run.start.spec().machine().memoryBytes(),
+                0);
+        DepartureSteps.Step step = DepartureSteps.decide(state, facts, run.now());
+        boolean waits = step.state().getClass() == state.getClass();
+        state = step.state();
+        if (!waits) {
+            task = () -> TaskResult.DONE;
+        }
+        step.actions().forEach(this::carryOut);
+        if (!state.isOver()) {
+            run.life.in(run.life.world.chance.millis(1, waits ? 150 : 5), this::look);
+        }
+    }
+
+    private void carryOut(DepartureAction action) {
+        Chance chance = run.life.world.chance;
+        switch (action) {
+            case CHECK_MACHINE, TAKE_TURN, MEASURE -> {}
+            case TAKE_LAST_SNAPSHOT -> require(run.isThere(), () -> last = run.order(target.node()));
+            case PREPARE_TARGET -> require(run.isThere(), this::prepareTarget);
+            case REPORT_PREPARED -> run.report(target.epoch(), Outcome.PREPARED, null);
+            case COMPARE_TARGET -> {
+                TaskResult verdict =
+                        chance.oneIn(IMPOSSIBLE_ONCE_IN) ? TaskResult.impossible("another processor") : TaskResult.DONE;
+                task = () -> channel.expect(Word.READY).isDone() ? verdict : channel.expect(Word.READY);
+            }
+            case SEND_MEMORY -> sendMemory(run.life.world.now() + chance.millis(1, 800));
+            case SETTLE -> settle();
+            case HAND_OVER -> handOver();
+            case FOLLOW_TARGET -> run.volume().twinOf = run.slips(Slip.SOURCE_LEFT_BEHIND) ? 0 : target.epoch();
+            case END_MACHINE -> require(run.end(), () -> run.life.world.rule("L2_HANDED_OVER"));
+            case SAY_RUN -> channel.say(Word.RUN);
+            case HANG_UP -> channel.say(Word.CLOSED);
+            case REPORT_FAILURE ->
+                run.report(
+                        target.epoch(),
+                        ((DepartureState.Stays) state).outcome(),
+                        ((DepartureState.Stays) state).reason());
+            case RESUME_MACHINE -> require(run.isThere(), () -> run.volume().isPaused = false);
+            case RESUME_SNAPSHOTS -> holdsSnapshots = false;
+        }
+    }
+
+    /** The task fails unless the machine is there. */
+    private void require(boolean isThere, Runnable work) {
+        if (isThere) {
+            work.run();
+        } else {
+            task = () -> TaskResult.failed("the machine has ended");
+        }
+    }
+
+    /** The mirror's connection carries the request, so the target's floor has to admit it. */
+    private void prepareTarget() {
+        MirrorConnection mirror = run.connection();
+        MigrationChannel own = new MigrationChannel(run.life);
         Runner to = target;
-        Volume there = used.volume();
-        used.send(
-                () -> {
-                    if (there.live == null && isAt(Step.PREPARING, to)) {
-                        there.migration = to.epoch();
-                        there.live = used.log.replayOnto(there.newest(), run.start.epoch());
-                        there.origin = new Volume.Origin(
-                                to.epoch(),
-                                to.incarnation(),
-                                there.newest().snapshot().id());
-                        there.twinOf = run.start.epoch();
-                    }
-                },
-                () -> {
-                    if (there.migration == to.epoch() && isAt(Step.PREPARING, to)) {
-                        step = Step.PREPARED;
-                        report(to.epoch(), Outcome.PREPARED);
-                    }
-                });
+        channel = own;
+        last = null;
+        holdsSnapshots = true;
+        mirror.send(
+                () -> Reception.begin(mirror, run.start.guest(), run.duty().run(), to, own.acceptedBy(mirror.target)),
+                () -> {});
+        task = () -> own.expect(Word.PREPARED);
     }
 
-    private boolean isAt(Step expected, Runner to) {
-        return step == expected && target.equals(to);
-    }
-
-    private void send() {
-        Runner to = target;
-        MirroredRun next = connection.target.replication.machine(run.start.guest(), to.epoch());
-        if (next != null && next.isThere() && next.connect(run.start.node(), run.start.incarnation())) {
-            step = Step.SENDING;
-            run.volume().migration = to.epoch();
-            run.life.in(run.life.world.chance.millis(1, 800), () -> pause(to, next));
-        }
-    }
-
-    private void pause(Runner to, MirroredRun next) {
-        if (isAt(Step.SENDING, to) && run.isThere()) {
+    private void sendMemory(long until) {
+        run.volume().migration = target.epoch();
+        task = () -> {
+            if (!run.isThere() || channel.isCut()) {
+                return TaskResult.failed("QEMU could not send its memory");
+            }
+            if (run.life.world.now() < until) {
+                return TaskResult.PENDING;
+            }
             run.volume().isPaused = true;
-            connection.send(
-                    () -> {
-                        if (run.life.world.parts.slips(Slip.RUNS_BESIDE_SOURCE)) {
-                            next.handover.takeOver();
-                        }
-                    },
-                    () -> handOver(to, next));
-        }
+            channel.say(Word.MEMORY);
+            return TaskResult.DONE;
+        };
     }
 
-    private void handOver(Runner to, MirroredRun next) {
-        if (isAt(Step.SENDING, to)
-                && run.open() == connection
-                && run.isThere()
-                && run.life.machine.guard.guests().crash(run.start.guest())) {
-            run.life.world.rule("L2_HANDED_OVER");
-            run.volume().twinOf = run.life.world.parts.slips(Slip.SOURCE_LEFT_BEHIND) ? 0 : to.epoch();
-            next.life.in(run.life.world.chance.millis(1, 100), () -> {
-                if (connection.isOpen()) {
-                    next.handover.takeOver();
-                }
-            });
-        }
+    private void settle() {
+        CompletableFuture<Void> flushed = new CompletableFuture<>();
+        run.connection().send(() -> {}, () -> flushed.complete(null));
+        task = () -> flushed.isDone() ? channel.expect(Word.LOADED) : TaskResult.PENDING;
     }
 
-    private void takeOver() {
-        if (!isOrphan && run.isThere() && run.life.machine.guard.guests().resume(run.start.guest())) {
-            hasArrived = true;
-            run.sayFirst();
-        }
-    }
-
-    private void awaitSource() {
-        until = until == 0 ? run.life.world.now() + PATIENCE : until;
-        if (!isOrphan && run.life.world.now() > until) {
-            isOrphan = true;
-            report(run.start.epoch(), Outcome.FAILED);
-        }
-    }
-
-    private void report(long epoch, Outcome outcome) {
-        run.life.replicaReports.file(new ReplicaReport.MigrationReport(
-                run.start.guest(),
-                run.start.node(),
-                run.start.incarnation(),
-                epoch,
-                outcome,
-                outcome == Outcome.PREPARED ? null : "simulated"));
+    private void handOver() {
+        boolean linkWorks = run.isThere() && !run.connection().hasFailed();
+        Mirroring.handOver(run.duty(), target.node(), state.generation(), linkWorks)
+                .ifPresentOrElse(
+                        run::take, () -> task = () -> TaskResult.failed("its disks no longer reach " + target.node()));
     }
 }

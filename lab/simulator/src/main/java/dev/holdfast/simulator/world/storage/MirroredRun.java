@@ -2,38 +2,56 @@ package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Delivery;
 import dev.holdfast.core.mirror.Mirror;
-import dev.holdfast.core.mirror.MirrorChoice;
+import dev.holdfast.core.mirror.MirrorAction;
 import dev.holdfast.core.mirror.MirrorDuty;
+import dev.holdfast.core.mirror.MirrorFacts;
+import dev.holdfast.core.mirror.MirrorState;
+import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts.Slip;
+import dev.holdfast.simulator.world.Chance;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.World;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** One run of a machine that writes all the time: the product's {@link MirrorDuty} and {@link MirrorChoice} on a simulated node. */
+/** One run of a machine that writes all the time: the product's {@link Mirroring} on a simulated node. */
 final class MirroredRun {
+    private static final long SNAPSHOT_PATIENCE = 10 * Chance.SECOND;
+    /** The product looks again at once when its state has changed. */
+    private static final int LOOKS_AT_ONCE = 4;
+
+    /** A snapshot that was asked for: one of that sequence or a later one, on that node. */
+    record Order(String node, long sequence, long at) {}
+
     final Life life;
     final StartGuest start;
-    final Handover handover = new Handover(this);
+    final Handover handover;
     private final World world;
-    private final MirrorDuty duty;
     private final Map<String, Snapshot> arrived = new HashMap<>();
+    private MirrorDuty duty;
     private MirrorConnection connection;
+    private Order snapshot;
+    private long lastSequence;
+    private boolean takesSnapshots;
     private GuestState known;
 
     MirroredRun(Life life, StartGuest start) {
         this.life = life;
         this.world = life.world;
         this.start = start;
-        this.duty = new MirrorDuty(start.epoch(), start.incoming() != null);
+        this.handover = new Handover(this);
+        this.duty = MirrorDuty.of(new Runner(start.node(), start.incarnation(), start.epoch()), start.incoming());
+        this.takesSnapshots = start.incoming() == null;
     }
 
     Volume volume() {
@@ -44,103 +62,154 @@ final class MirroredRun {
         return life.machine.guard != null && life.machine.guard.guests().runs(start.guest(), start.epoch());
     }
 
-    /** Whether the log, as this node has read it, knows that it runs here. */
-    boolean isRecorded() {
-        return known != null
-                && known.lastWriter() != null
-                && known.lastWriter().epoch() == start.epoch()
-                && !(known.phase() instanceof GuestPhase.Starting);
+    MirrorDuty duty() {
+        return duty;
+    }
+
+    /** Null while the writes go no further. */
+    MirrorConnection connection() {
+        return connection;
+    }
+
+    /** The guest as this node has read it; null for not at all. */
+    GuestState known() {
+        if (life.machine.hearsLog()) {
+            known = world.committed().guests().get(start.guest());
+        }
+        return known;
+    }
+
+    boolean holdsSnapshots() {
+        return !takesSnapshots || handover.holdsSnapshots();
     }
 
     void tick() {
         if (!isThere()) {
             return;
         }
-        if (life.machine.hearsLog()) {
-            known = world.committed().guests().get(start.guest());
+        handover.departIfDue();
+        int looks = 1;
+        while (look() && looks < LOOKS_AT_ONCE) {
+            looks++;
         }
-        if (isRecorded()) {
-            keep();
-            if (open() == null && volume().relay != null && !duty.said().isAfter(known.mirror())) {
-                world.invariants.volume(new VolumeChange.WritesHeld(start.guest(), start.node()));
-            }
-        }
+        requireReleased();
         if (!volume().isPaused) {
             world.wrote(start.guest(), life.machine);
         }
-        handover.step(known);
         life.in(world.chance.millis(50, 450), this::tick);
     }
 
-    private void keep() {
-        List<NodeState> possible = MirrorChoice.ranked(
-                known,
-                life.machine.name,
-                world.committed().nodes().values(),
-                world.committed().guests().values());
-        boolean isWanted = known.spec().replication().isSynchronous()
-                || known.openMigration().isPresent();
-        if (open() != null) {
-            tend(possible, isWanted);
-        } else if (duty.mayWriteAlone(known.mirror()) || world.parts.slips(Slip.ALONE_BEFORE_RECORD)) {
-            if (world.parts.slips(Slip.RELEASE_ASKS_QEMU) && connection != null && connection.hasFailed()) {
-                return;
-            }
-            volume().relay = null;
-            possible.stream()
-                    .filter(node -> node.isLive()
-                            && (arrived.containsKey(node.name())
-                                    || known.openMigration().isPresent()))
-                    .filter(node -> connect(node.name(), node.incarnation()))
-                    .findFirst()
-                    .ifPresent(_ -> sayFirst());
-            if (duty.said() == null) {
-                say(duty.ended(isWanted ? "no replica yet" : null, life.machine.clock.witness()));
-            }
-        }
-    }
-
-    private void tend(List<NodeState> possible, boolean isWanted) {
-        Mirror said = duty.said();
-        Snapshot base = arrived.get(said.node());
-        if (connection.hasFailed() && world.parts.slips(Slip.MIRROR_RECONNECTS)) {
+    /** Returns whether the duty has changed. */
+    private boolean look() {
+        if (connection != null && connection.hasFailed() && slips(Slip.MIRROR_RECONNECTS)) {
             connection.clear();
-        } else if (connection.hasFailed()
-                || known.mirror() != null && known.mirror().isAfter(said)
-                || possible.stream().noneMatch(node -> node.name().equals(said.node()))) {
-            world.rule("M2_MIRROR_ENDED");
-            say(duty.ended(isWanted ? "no answer" : null, life.machine.clock.witness()));
-        } else if (said.stage() == Mirror.Stage.SYNCING) {
-            if (base != null && (connection.completes(base) || world.parts.slips(Slip.SYNC_BEFORE_SNAPSHOT))) {
-                say(duty.inSync(base));
-            } else if (world.chance.oneIn(4)) {
-                life.replication.copy(start);
-            }
+        }
+        MirrorDuty before = duty;
+        MirrorFacts facts = facts();
+        Mirroring.Step step = Mirroring.decide(duty, facts, now());
+        if (step.needsCheck()) {
+            boolean isSound = volume().damage == null || slips(Slip.READ_ERROR_ENDS_MIRROR);
+            step = Mirroring.decide(
+                    duty, facts.with(isSound ? MirrorFacts.Volume.SOUND : MirrorFacts.Volume.UNSOUND), now());
+        }
+        boolean isStuck = slips(Slip.RELEASE_ASKS_QEMU)
+                && duty.state().awaitsLog()
+                && connection.hasFailed()
+                && step.actions().contains(new MirrorAction.Release());
+        if (!isStuck) {
+            take(step);
+        }
+        if (duty.state().awaitsLog() && slips(Slip.ALONE_BEFORE_RECORD)) {
+            volume().relay = null;
+        }
+        return !duty.equals(before);
+    }
+
+    private void requireReleased() {
+        Mirror said = duty.said();
+        boolean isRecorded = said != null
+                && known != null
+                && known.runners().contains(duty.run())
+                && known.lastWriter().epoch() == start.epoch()
+                && !said.isAfter(known.mirror());
+        if (isRecorded
+                && !said.takesWrites()
+                && volume().relay != null
+                && !(duty.state() instanceof MirrorState.Connecting)) {
+            world.invariants.volume(new VolumeChange.WritesHeld(start.guest(), start.node()));
         }
     }
 
-    boolean connect(String node, Incarnation incarnation) {
-        Life target = world.machine(node).life;
-        if (target == null
-                || !target.isAtWork()
-                || !target.incarnation().equals(incarnation)
-                || life.machine.cutPeers.contains(target.machine)) {
-            return false;
+    private MirrorFacts facts() {
+        return new MirrorFacts(
+                known(),
+                new MirrorFacts.Others(
+                        world.committed().nodes().values(),
+                        world.committed().guests().values(),
+                        arrived.keySet(),
+                        Set.of()),
+                new MirrorFacts.Machine(true, connection != null, false, connection == null),
+                MirrorFacts.Volume.UNCHECKED,
+                connection == null ? MirrorFacts.LinkStatus.failed("unreachable") : linkStatus(),
+                new MirrorFacts.Handover(handover.role(), false, false));
+    }
+
+    private MirrorFacts.LinkStatus linkStatus() {
+        Snapshot base = arrived.get(connection.target.machine.name);
+        boolean completes = base != null && (connection.completes(base) || slips(Slip.SYNC_BEFORE_SNAPSHOT));
+        String misread = slips(Slip.READ_ERROR_ENDS_MIRROR) ? volume().damage : null;
+        return new MirrorFacts.LinkStatus(
+                connection.hasFailed() ? "no answer" : misread, false, completes ? base : null, 0, follow(snapshot));
+    }
+
+    void take(Mirroring.Step step) {
+        if (!duty.state().awaitsLog() && step.duty().state().awaitsLog()) {
+            world.rule("M2_MIRROR_ENDED");
         }
-        MirrorConnection fresh = new MirrorConnection(
-                life,
-                target,
-                start,
-                duty.syncing(node, duty.nextGeneration(life.machine.clock.witness()))
-                        .generation());
-        connection = fresh;
-        volume().relay = write -> {
-            fresh.write(write, () -> acknowledge(write));
-            if (world.parts.slips(Slip.WRITE_NOT_AWAITED)) {
-                acknowledge(write);
+        duty = step.duty();
+        step.actions().forEach(this::carryOut);
+    }
+
+    private void carryOut(MirrorAction action) {
+        switch (action) {
+            case MirrorAction.Connect connect -> connect(connect.link());
+            case MirrorAction.Report(Mirror mirror) ->
+                life.replicaReports.file(
+                        new ReplicaReport.MirrorReport(start.guest(), start.node(), start.incarnation(), mirror));
+            case MirrorAction.TakeSnapshot(String node) -> snapshot = order(node);
+            case MirrorAction.StartSnapshots _ -> takesSnapshots = true;
+            case MirrorAction.Release _ -> {
+                volume().relay = null;
+                connection = null;
             }
-        };
-        return true;
+            case MirrorAction.GiveUpMigration(String node, String reason) -> handover.giveUp(node, reason);
+            case MirrorAction.ReportOrphan _ -> report(start.epoch(), Outcome.FAILED, "its source is gone");
+            case MirrorAction.EndMachine _ -> end();
+            case MirrorAction.CheckVolume _, MirrorAction.Detach _, MirrorAction.Recover _ -> {}
+        }
+    }
+
+    private void connect(MirrorState.Link link) {
+        Life target = reach(link.node(), link.incarnation());
+        snapshot = null;
+        if (target != null) {
+            MirrorConnection fresh = new MirrorConnection(life, target, start, link.generation());
+            connection = fresh;
+            volume().relay = write -> {
+                fresh.write(write, () -> acknowledge(write));
+                if (slips(Slip.WRITE_NOT_AWAITED)) {
+                    acknowledge(write);
+                }
+            };
+        }
+    }
+
+    /** Null if no connection to it can be made. */
+    private Life reach(String node, Incarnation incarnation) {
+        Life target = world.machine(node).life;
+        boolean answers =
+                target != null && target.isAtWork() && target.incarnation().equals(incarnation);
+        return answers && !life.machine.cutPeers.contains(target.machine) ? target : null;
     }
 
     private void acknowledge(Content write) {
@@ -149,13 +218,32 @@ final class MirroredRun {
         }
     }
 
-    /** Null once its end is reported. */
-    MirrorConnection open() {
-        return duty.said() != null && duty.said().takesWrites() ? connection : null;
+    Order order(String node) {
+        Order order = new Order(node, lastSequence + 1, world.now());
+        life.replication.copy(start);
+        return order;
+    }
+
+    /** The product sends a snapshot again that has failed. Here a newer one takes its place. */
+    Delivery follow(Order order) {
+        if (order == null) {
+            return Delivery.NOT_ASKED;
+        }
+        if (arrived.containsKey(order.node()) && arrived.get(order.node()).sequence() >= order.sequence()) {
+            return Delivery.ARRIVED;
+        }
+        if (world.now() - order.at() > SNAPSHOT_PATIENCE) {
+            return Delivery.FAILED;
+        }
+        if (isThere() && world.chance.oneIn(8)) {
+            life.replication.copy(start);
+        }
+        return Delivery.SENDING;
     }
 
     void beforeSnapshot(long sequence) {
-        if (connection != null && volume().relay != null) {
+        lastSequence = sequence;
+        if (connection != null) {
             connection.cut(sequence, volume().live);
         }
     }
@@ -164,13 +252,21 @@ final class MirroredRun {
         arrived.put(node, snapshot);
     }
 
-    /** That a new generation takes writes. */
-    void sayFirst() {
-        say(duty.said());
+    /** False if it has ended already. */
+    boolean end() {
+        return isThere() && life.machine.guard.guests().crash(start.guest());
     }
 
-    private void say(Mirror mirror) {
-        life.replicaReports.file(
-                new ReplicaReport.MirrorReport(start.guest(), life.machine.name, life.incarnation(), mirror));
+    void report(long epoch, Outcome outcome, String reason) {
+        life.replicaReports.file(new ReplicaReport.MigrationReport(
+                start.guest(), start.node(), start.incarnation(), epoch, outcome, reason));
+    }
+
+    Duration now() {
+        return life.machine.clock.witness();
+    }
+
+    boolean slips(Slip slip) {
+        return world.parts.slips(slip);
     }
 }

@@ -56,6 +56,7 @@ public final class Replication {
     private final VolumeOrders orders;
     private final Map<String, StartGuest> owned = new HashMap<>();
     private final Map<String, MirroredRun> machines = new HashMap<>();
+    final Map<String, Reception> receptions = new HashMap<>();
     /** Per guest the epoch under which it is not copied by the plan. */
     private final Map<String, Long> held = new HashMap<>();
 
@@ -132,7 +133,7 @@ public final class Replication {
             return;
         }
         MirroredRun run = machine(start.guest(), start.epoch());
-        if (run == null ? start.incoming() != null : run.handover.holdsSnapshots()) {
+        if (run == null ? start.incoming() != null : run.holdsSnapshots()) {
             return;
         }
         Snapshot snapshot = snapshot(start.guest(), start.epoch(), false, command);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
+import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -16,7 +17,6 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Mirror;
-import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
 import java.time.Duration;
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 class MirrorRulesTest {
     private final Cluster cluster = Cluster.ofThree();
-    private final MirrorDuty duty = new MirrorDuty(1, false);
     private Runner first;
 
     /** The machine runs on a, and is mirrored on c; b has the newer replica. */
@@ -53,8 +52,11 @@ class MirrorRulesTest {
         first = cluster.db().runners().getFirst();
         cluster.replicated("db", "c");
         cluster.replicated("db", "b");
-        say(first, duty.syncing("c", 1));
-        say(first, duty.inSync(cluster.db().replicas().get("c")));
+        say(first, syncing(first, "c"));
+        say(
+                first,
+                new Mirror(
+                        1, 1, Mirror.Stage.IN_SYNC, "c", cluster.db().replicas().get("c"), null, 0));
     }
 
     @Test
@@ -62,10 +64,10 @@ class MirrorRulesTest {
         String generation = cluster.db().generationId();
         Mirror proof = cluster.db().mirror();
         cluster.crashUntilFenced("a");
-        say(first, duty.ended("too late", Duration.ZERO));
+        say(first, lost("too late"));
+        assertThat(cluster.db().mirror()).isEqualTo(proof);
         cluster.orders.carryOutAll();
 
-        assertThat(duty.mayWriteAlone(cluster.db().mirror())).isFalse();
         assertThat(cluster.last(GuestEvent.PromoteReplica.class).mirror()).isEqualTo(proof);
         assertThat(cluster.last(GuestEvent.GuestRecovered.class))
                 .extracting("node", "dataLoss")
@@ -75,13 +77,12 @@ class MirrorRulesTest {
     }
 
     @Test
-    void writesWaitForTheRecordOfALossAndThenAFailoverWaitsForAPerson() {
-        Mirror late = duty.said();
-        Mirror lost = duty.ended("no answer", Duration.ZERO);
-        assertThat(duty.mayWriteAlone(cluster.db().mirror())).isFalse();
+    void afterTheRecordOfALossAFailoverWaitsForAPerson() {
+        Mirror late = cluster.db().mirror();
+        Mirror lost = lost("no answer");
         say(first, lost);
         say(first, late);
-        assertThat(duty.mayWriteAlone(cluster.db().mirror())).isTrue();
+        assertThat(cluster.db().mirror().stage()).isEqualTo(Mirror.Stage.LOST);
         assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
                         .findings())
                 .anyMatch(found -> found.says().contains("mirror on c is lost: no answer"));
@@ -95,13 +96,11 @@ class MirrorRulesTest {
     }
 
     @Test
-    void aLogInDoubtProvesNoMirrorAndReleasesNoWrite() {
+    void aLogInDoubtProvesNoMirror() {
         cluster.logLoses(3);
         cluster.beatsFor(Duration.ofSeconds(1));
-        duty.ended("no answer", Duration.ZERO);
 
         assertThat(cluster.db().completeMirror()).isEmpty();
-        assertThat(duty.mayWriteAlone(cluster.db().mirror())).isFalse();
     }
 
     @Test
@@ -120,7 +119,7 @@ class MirrorRulesTest {
         Runner target = prepare(new OperatorCommand.Switchover("db", null));
         cluster.ask(new OperatorCommand.CancelMove("db"));
         cluster.orders.stopped(first, "db", false);
-        say(target, new MirrorDuty(target.epoch(), true).syncing("a", 1));
+        say(target, syncing(target, "a"));
 
         assertThat(cluster.db().runners()).containsExactly(target);
         assertThat(cluster.db().attempts().failures()).isZero();
@@ -130,7 +129,7 @@ class MirrorRulesTest {
     @Test
     void aTargetThatDiesRightAfterTheSwitchLeavesItsDataOnTheSource() {
         Runner target = prepare(new OperatorCommand.Switchover("db", null));
-        say(target, new MirrorDuty(target.epoch(), true).syncing("a", 1));
+        say(target, syncing(target, "a"));
         cluster.orders.stopped(first, "db", false);
         cluster.crashUntilFenced("c");
 
@@ -197,17 +196,72 @@ class MirrorRulesTest {
     }
 
     @Test
-    void aDisarmedClusterSaysThatCablesMustStayWhileAMachineMigrates() {
+    void aDisarmedClusterSaysThatCablesMustStayUntilMirrorAndMigrationHaveEnded() {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new OperatorCommand.Switchover("db", "b"));
         cluster.ask(new OperatorCommand.Disarm(Duration.ofHours(1)));
         assertThat(findings()).contains("DISARMED", "do NOT pull cables now: the writes of db");
-        say(first, duty.ended("the cluster is disarmed", Duration.ZERO));
+
+        say(first, lost("it leaves that node"));
+        assertThat(findings()).contains("do NOT pull cables now: the writes of db");
+
+        cluster.ask(new OperatorCommand.CancelMove("db"));
         assertThat(findings()).contains("DISARMED").doesNotContain("do NOT pull");
+    }
+
+    @Test
+    void aDisarmedClusterSwitchesAMachineOverOnlyCold() {
+        disarm();
 
         cluster.ask(new OperatorCommand.Switchover("db", "b"));
+        assertThat(cluster.last(ClusterEvent.CommandAnswered.class).answer()).contains("run 'arm'", "--cold");
+        assertThat(cluster.db().move()).isNull();
 
+        cluster.ask(new OperatorCommand.Switchover("db", "b", true, 0));
+        assertThat(cluster.last(GuestEvent.StopGuest.class).reason()).isEqualTo("switchover to b");
+    }
+
+    @Test
+    void aDrainWaitsUntilTheClusterIsArmedAndThenMigratesLive() {
+        disarm();
+
+        cluster.ask(new OperatorCommand.DrainNode("a"));
+        cluster.beatsFor(Duration.ofSeconds(5));
+        assertThat(cluster.db().migration()).isNull();
+        assertThat(cluster.db().waiting().reason()).contains("run 'arm'", "--cold");
+
+        cluster.ask(new OperatorCommand.Arm());
+        cluster.beatsFor(Duration.ofSeconds(1));
         assertThat(cluster.db().openMigration()).isPresent();
-        assertThat(findings()).contains("do NOT pull cables now: the writes of db");
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatGoesDownWhileDisarmedMovesItsMachineCold() {
+        disarm();
+
+        cluster.ask(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.MIGRATE, false));
+        cluster.orders.carryOutAll();
+
+        assertThat(cluster.db().migration()).isNull();
+        assertThat(cluster.db().runners())
+                .singleElement()
+                .extracting(Runner::node)
+                .isNotEqualTo("a");
+    }
+
+    private void disarm() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new OperatorCommand.Disarm(Duration.ofHours(1)));
+        say(first, lost("the cluster is disarmed"));
+    }
+
+    private static Mirror syncing(Runner run, String node) {
+        return new Mirror(run.epoch(), 1, Mirror.Stage.SYNCING, node, null, null, 0);
+    }
+
+    private static Mirror lost(String why) {
+        return new Mirror(1, 2, Mirror.Stage.LOST, "c", null, why, 0);
     }
 
     private String findings() {

@@ -1,0 +1,37 @@
+package dev.holdfast.core.mirror;
+
+/** What {@link Mirroring} has the node do, in the order given. */
+public sealed interface MirrorAction {
+    /** Find out whether the live volume is sound, and decide again with the answer. It comes alone, and changes no state. */
+    record CheckVolume() implements MirrorAction {}
+
+    /** Send each write over a new link. A failure comes back as that of the link. */
+    record Connect(MirrorState.Link link, boolean withFirmware) implements MirrorAction {}
+
+    /** File that report. */
+    record Report(Mirror mirror) implements MirrorAction {}
+
+    /** Take a snapshot, and send it to that node. */
+    record TakeSnapshot(String node) implements MirrorAction {}
+
+    /** Let the run's snapshots begin; those of a live migration's target wait for this. */
+    record StartSnapshots() implements MirrorAction {}
+
+    /** End the link, and count every write as done. This must not ask QEMU (rule M9). */
+    record Release() implements MirrorAction {}
+
+    /** Take the relay out from under the disks. */
+    record Detach() implements MirrorAction {}
+
+    /** Serve the relay of an earlier process, and resume a machine that it has left paused. */
+    record Recover() implements MirrorAction {}
+
+    /** Fail the live migration of this run to that node, or to any node if it is null. */
+    record GiveUpMigration(String node, String reason) implements MirrorAction {}
+
+    /** Report that the live migration to this run has failed. */
+    record ReportOrphan() implements MirrorAction {}
+
+    /** End a machine that was handed over. */
+    record EndMachine() implements MirrorAction {}
+}

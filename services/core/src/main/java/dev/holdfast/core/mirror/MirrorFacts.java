@@ -1,0 +1,77 @@
+package dev.holdfast.core.mirror;
+
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * What a node knows when it looks at the mirror of one run.
+ *
+ * @param guest as this node has read it on the log, however old; null for not at all
+ */
+public record MirrorFacts(
+        GuestState guest, Others others, Machine machine, Volume volume, LinkStatus link, Handover handover) {
+    /**
+     * The rest of the cluster, as the log shows it.
+     *
+     * @param replicated the nodes that have confirmed a snapshot of this run
+     * @param failing the nodes to which the last transfer has failed
+     */
+    public record Others(
+            Collection<NodeState> nodes, Collection<GuestState> guests, Set<String> replicated, Set<String> failing) {}
+
+    /**
+     * The run's QEMU.
+     *
+     * @param canMirror false until it listens, and for ever if an earlier release started it
+     * @param mayBeAttached whether it may send writes to the relay, if only by the doing of an earlier process
+     * @param disksChange whether a disk was added or has to grow; QEMU cannot resize one that is attached
+     * @param isRecovered whether {@link MirrorAction.Recover} has succeeded
+     */
+    public record Machine(boolean canMirror, boolean mayBeAttached, boolean disksChange, boolean isRecovered) {}
+
+    /** Whether the node can read and write the live volume. That takes some work to find out, so it is asked for. */
+    public enum Volume {
+        UNCHECKED,
+        SOUND,
+        UNSOUND
+    }
+
+    /**
+     * The newest link.
+     *
+     * @param failure null while it works
+     * @param isLeaving whether the other node is about to stop
+     * @param base the newest snapshot there, if the other node has its cut too (rule M3); else null
+     * @param logBytes what a failover would replay; 0 while a newer snapshot is on its way
+     * @param snapshot the last one that was asked for since the link was made
+     */
+    public record LinkStatus(String failure, boolean isLeaving, Snapshot base, long logBytes, Delivery snapshot) {
+        public static LinkStatus failed(String why) {
+            return new LinkStatus(why, false, null, 0, Delivery.NOT_ASKED);
+        }
+    }
+
+    /**
+     * The run's part in a live migration. The two notes outlast the process.
+     *
+     * @param isHandedOver whether the run has noted that it handed its machine over
+     * @param hasArrived whether it has noted that its source did
+     */
+    public record Handover(Role role, boolean isHandedOver, boolean hasArrived) {}
+
+    /** What this process does for a live migration of the run. */
+    public enum Role {
+        NONE,
+        /** As its source, it waits for a mirror on the target. */
+        NEEDS_MIRROR,
+        DEPARTING,
+        ARRIVING
+    }
+
+    public MirrorFacts with(Volume checked) {
+        return new MirrorFacts(guest, others, machine, checked, link, handover);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.holdfast.core.mirror;
+
+import dev.holdfast.core.node.Incarnation;
+import java.util.Optional;
+
+/** Where the mirror of one run stands on the node that runs it. {@link Mirroring} has the transitions. */
+public sealed interface MirrorState {
+    /** One generation: a single connection to that incarnation (rule M5). */
+    record Link(String node, Incarnation incarnation, long generation) {}
+
+    /** The log does not show the run yet, or its QEMU does not listen. */
+    record Starting() implements MirrorState {}
+
+    /** A write counts as soon as the local disk has it. */
+    record Alone() implements MirrorState {}
+
+    /** The link is being made, and is not reported yet. */
+    record Connecting(Link link) implements MirrorState {}
+
+    /**
+     * Each write goes to the mirror, which still lacks a snapshot to build on.
+     *
+     * @param binds whether the log counts on it already, because it feeds the source of a live migration (rule L4)
+     */
+    record Syncing(Link link, boolean binds) implements MirrorState {}
+
+    /** The mirror has every acknowledged write, and the log may count on that (rule M3). */
+    record InSync(Link link) implements MirrorState {}
+
+    /** The mirror's end is reported. Writes may wait until the log shows it (rule M2). */
+    record Ending() implements MirrorState {}
+
+    /** As {@link Ending}, for a run that an earlier process of the service has mirrored. */
+    record TakingOver() implements MirrorState {}
+
+    /** The paused target of a live migration, linked to its source. */
+    record Arriving(Link link) implements MirrorState {}
+
+    /** That target runs, and has said so. */
+    record Arrived(Link link) implements MirrorState {}
+
+    /** A target whose source will not be heard any more. */
+    record Orphan() implements MirrorState {}
+
+    /** The source of a live migration that has handed over. It never reports again (rule L2). */
+    record HandedOver() implements MirrorState {}
+
+    /** The log has ended the run. Nothing is reported or released, so what it has recorded stays true. */
+    record Over() implements MirrorState {}
+
+    /** The link that is reported to take writes, while the mirror is tended. */
+    default Optional<Link> openLink() {
+        return this instanceof Syncing syncing
+                ? Optional.of(syncing.link())
+                : this instanceof InSync inSync ? Optional.of(inSync.link()) : Optional.empty();
+    }
+
+    /** Whether writes may be waiting for the log. */
+    default boolean awaitsLog() {
+        return this instanceof Ending || this instanceof TakingOver;
+    }
+
+    /** Whether a live migration may begin from here. */
+    default boolean mayDepart() {
+        return this instanceof Alone || openLink().isPresent();
+    }
+}

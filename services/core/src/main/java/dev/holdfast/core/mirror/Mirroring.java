@@ -1,0 +1,368 @@
+package dev.holdfast.core.mirror;
+
+import dev.holdfast.core.mirror.MirrorFacts.LinkStatus;
+import dev.holdfast.core.mirror.MirrorFacts.Role;
+import dev.holdfast.core.mirror.MirrorState.Alone;
+import dev.holdfast.core.mirror.MirrorState.Arrived;
+import dev.holdfast.core.mirror.MirrorState.Arriving;
+import dev.holdfast.core.mirror.MirrorState.Connecting;
+import dev.holdfast.core.mirror.MirrorState.Ending;
+import dev.holdfast.core.mirror.MirrorState.HandedOver;
+import dev.holdfast.core.mirror.MirrorState.InSync;
+import dev.holdfast.core.mirror.MirrorState.Link;
+import dev.holdfast.core.mirror.MirrorState.Orphan;
+import dev.holdfast.core.mirror.MirrorState.Over;
+import dev.holdfast.core.mirror.MirrorState.Starting;
+import dev.holdfast.core.mirror.MirrorState.Syncing;
+import dev.holdfast.core.mirror.MirrorState.TakingOver;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the node that runs a machine does about its mirror. The node and the simulator both run this.
+ *
+ * <pre>
+ * state       when                                          next        actions
+ * Starting    the log shows the run, and QEMU listens       Alone       start snapshots
+ *             the same, and the relay may be attached     * TakingOver  report the end
+ * Alone       a node is fit for a mirror                  * Connecting  connect
+ *             none is                                       Alone       report why; detach if none is wanted or disks change
+ * Connecting  the link works                                Syncing     report
+ *             it does not                                   Alone       report the end, release; that node rests
+ * Syncing     no snapshot was asked for                     Syncing     take a snapshot
+ *             the node has a snapshot and its cut (M3)    * InSync      report
+ *             the mirror has to end                         Alone       report the end, release
+ *             the same, and it binds (L4)                 * Ending      report the end
+ * InSync      the write log is long                         InSync      take a snapshot
+ *             the mirror has to end                       * Ending      report the end
+ * Ending      the log shows the end (M2)                    Alone       release
+ * TakingOver  the log shows the end (M2)                    Alone       release, start snapshots, recover until that succeeds
+ *
+ * Starting    awaitArrival (L4)                             Arriving    connect to the source
+ * Arriving    arrive                                        Arrived     report
+ * Arrived     the log shows the run, and 1 s has passed     Syncing     start snapshots
+ * Starting, Arriving: a target has lost its source          Orphan      report the failure
+ *             the same, after the source's word           * TakingOver  report the end
+ * Syncing, InSync: handOver (L2)                            HandedOver  release; end the machine if nobody else does
+ * Starting    an earlier process has handed over            Starting    end the machine
+ * any         the log has ended the run                     Over
+ * </pre>
+ *
+ * <p>A mirror has to end when its link fails, its node stops or is no longer the right one, the log has voided it, the disks
+ * change, or its first snapshot does not get there. A report that the log does not show is filed again every 10 s.
+ *
+ * <p><b>A step with * is taken only while the owner's own volume is sound.</b> Otherwise the mirror may be the last good copy, and
+ * a report of its end would give it up. The state stays, and writes wait if they must.
+ */
+public final class Mirroring {
+    private static final Duration REPORT_AGAIN = Duration.ofSeconds(10);
+    /** A machine that has just migrated here serves its waiting clients before its first snapshot. */
+    private static final Duration AFTER_ARRIVAL = Duration.ofSeconds(1);
+    /** A snapshot comes early after so much, so that a failover has little to replay. */
+    private static final long LONG_LOG_BYTES = 256L << 20;
+
+    /** What to remember, even if one of the actions fails. */
+    public record Step(MirrorDuty duty, List<MirrorAction> actions) {
+        public boolean needsCheck() {
+            return actions.stream().anyMatch(MirrorAction.CheckVolume.class::isInstance);
+        }
+
+        private Step and(MirrorAction action) {
+            return new Step(
+                    duty, Stream.concat(actions.stream(), Stream.of(action)).toList());
+        }
+
+        private Step in(MirrorState next) {
+            return new Step(duty.in(next), actions);
+        }
+    }
+
+    private final MirrorDuty duty;
+    private final MirrorFacts facts;
+    private final GuestState guest;
+    private final Duration now;
+
+    private Mirroring(MirrorDuty duty, MirrorFacts facts, Duration now) {
+        this.duty = duty;
+        this.facts = facts;
+        this.guest = facts.guest();
+        this.now = now;
+    }
+
+    /** @param now by the node's witness clock */
+    public static Step decide(MirrorDuty duty, MirrorFacts facts, Duration now) {
+        if (facts.guest() == null || !facts.guest().runners().contains(duty.run())) {
+            return step(duty.wasListed() ? duty.in(new Over()) : duty);
+        }
+        return new Mirroring(duty.listed(), facts, now).next();
+    }
+
+    /** Rule L4: the source gets each write of the target from the first on. Empty if the target is given up. */
+    public static Optional<Step> awaitArrival(MirrorDuty duty, Duration now) {
+        Link link = new Link(duty.source().node(), duty.source().incarnation(), duty.nextGeneration(now));
+        return duty.state() instanceof Starting
+                ? Optional.of(step(duty.in(new Arriving(link)), new MirrorAction.Connect(link, false)))
+                : Optional.empty();
+    }
+
+    /** The target has got its source's word. Its first report tells the log that it runs. */
+    public static Step arrive(MirrorDuty duty, Duration now) {
+        return duty.state() instanceof Arriving(Link link)
+                ? report(duty.in(new Arrived(link)), firstReport(duty, link), now)
+                : step(duty);
+    }
+
+    /** Rule L2: either the run never reports again, or this is empty. The node notes the handover before it takes the step. */
+    public static Optional<Step> handOver(MirrorDuty duty, String target, long generation, boolean linkWorks) {
+        return linkWorks && generation != 0 && duty.generationTo(target) == generation
+                ? Optional.of(step(duty.in(new HandedOver()), new MirrorAction.Release()))
+                : Optional.empty();
+    }
+
+    private Step next() {
+        if (guest.phase() instanceof GuestPhase.Starting) {
+            return stay();
+        }
+        return switch (duty.state()) {
+            case Over _ -> stay();
+            case HandedOver _ ->
+                facts.handover().role() == Role.NONE ? stay().and(new MirrorAction.EndMachine()) : stay();
+            case Starting _, Arriving _, Orphan _ -> beforeFirstReport();
+            case MirrorState _ when !isLastWriter() -> stay();
+            case Connecting(Link link) -> connecting(link);
+            case MirrorState _ when isReportOverdue() -> reportAgain();
+            case Alone _ -> alone();
+            case Syncing(Link link, boolean binds) -> syncing(link, binds);
+            case InSync(Link link) -> inSync(link);
+            case Ending _ -> isEndRecorded() ? stay().in(new Alone()).and(new MirrorAction.Release()) : stay();
+            case TakingOver _ -> takingOver();
+            case Arrived(Link link) ->
+                now.minus(duty.saidAt()).compareTo(AFTER_ARRIVAL) < 0
+                        ? stay()
+                        : stay().in(new Syncing(link, true)).and(new MirrorAction.StartSnapshots());
+        };
+    }
+
+    private Step beforeFirstReport() {
+        if (duty.source() != null && facts.handover().role() == Role.ARRIVING) {
+            return stay();
+        }
+        if (facts.handover().isHandedOver()) {
+            // Not a state: until its QEMU has started, the note may be that of an earlier run.
+            return stay().and(new MirrorAction.EndMachine());
+        }
+        if (!isLastWriter()) {
+            return duty.source() == null || duty.state() instanceof Orphan ? stay() : withoutSource();
+        }
+        if (!facts.machine().canMirror()) {
+            return stay().and(new MirrorAction.StartSnapshots());
+        }
+        return facts.machine().mayBeAttached()
+                ? takeOver()
+                : stay().in(new Alone()).and(new MirrorAction.StartSnapshots());
+    }
+
+    private Step withoutSource() {
+        return facts.handover().hasArrived()
+                ? takeOver()
+                : stay().in(new Orphan()).and(new MirrorAction.ReportOrphan());
+    }
+
+    private Step takeOver() {
+        return ifSound(end(duty, "its node's replication service was restarted").in(new TakingOver()));
+    }
+
+    private Step takingOver() {
+        if (!isEndRecorded()) {
+            return stay();
+        }
+        return facts.machine().isRecovered()
+                ? stay().in(new Alone())
+                : step(duty, new MirrorAction.Release(), new MirrorAction.StartSnapshots(), new MirrorAction.Recover());
+    }
+
+    private Step alone() {
+        Role role = facts.handover().role();
+        if (role == Role.DEPARTING
+                || role != Role.NEEDS_MIRROR && guest.openMigration().isPresent()) {
+            return stay();
+        }
+        boolean stepsAside = !isWanted() || facts.machine().disksChange();
+        Optional<NodeState> target =
+                stepsAside ? Optional.empty() : duty.targets().next(guest, facts.others(), now);
+        if (target.isPresent()) {
+            Link link = new Link(target.get().name(), target.get().incarnation(), duty.nextGeneration(now));
+            return ifSound(step(duty.in(new Connecting(link)), new MirrorAction.Connect(link, true)));
+        }
+        return stepsAside && facts.machine().mayBeAttached()
+                ? reportWhyAlone().and(new MirrorAction.Detach())
+                : reportWhyAlone();
+    }
+
+    private Step reportWhyAlone() {
+        if (!isWanted()) {
+            return end(duty, null);
+        }
+        if (guest.replication().isPaused()) {
+            return end(duty, "its replication is paused");
+        }
+        return duty.said() == null || duty.said().stage() == Mirror.Stage.OFF
+                ? end(duty, "it waits for a replica on another node")
+                : stay();
+    }
+
+    private Step connecting(Link link) {
+        String failure = facts.link().failure();
+        return failure == null
+                ? report(duty.in(new Syncing(link, false)), firstReport(duty, link), now)
+                : endUnbound(fail(link, link.node() + ": " + failure));
+    }
+
+    private Step syncing(Link link, boolean binds) {
+        LinkStatus status = facts.link();
+        Optional<Step> end =
+                endOf(link, status.snapshot() == Delivery.FAILED ? "no snapshot gets there; see 'replicas'" : null);
+        if (end.isPresent()) {
+            return binds ? ifSound(end.get().in(new Ending())) : endUnbound(end.get());
+        }
+        if (status.base() != null) {
+            Mirror inSync = new Mirror(
+                    duty.run().epoch(), link.generation(), Mirror.Stage.IN_SYNC, link.node(), status.base(), null, 0);
+            return ifSound(report(duty.in(new InSync(link)), inSync, now));
+        }
+        return tend(link, status.snapshot() == Delivery.NOT_ASKED);
+    }
+
+    private Step inSync(Link link) {
+        LinkStatus status = facts.link();
+        boolean needsSnapshot = status.snapshot() == Delivery.NOT_ASKED
+                || status.snapshot() != Delivery.TAKING && status.logBytes() > LONG_LOG_BYTES;
+        return endOf(link, null).map(end -> ifSound(end.in(new Ending()))).orElseGet(() -> tend(link, needsSnapshot));
+    }
+
+    private Step tend(Link link, boolean needsSnapshot) {
+        if (isDamaged()) {
+            return hold();
+        }
+        return needsSnapshot ? stay().and(new MirrorAction.TakeSnapshot(link.node())) : stay();
+    }
+
+    /** The report that ends the mirror, if it has to end. The trouble is one more reason for that, or null. */
+    private Optional<Step> endOf(Link link, String trouble) {
+        String failure = failure().orElse(trouble);
+        if (failure != null) {
+            return Optional.of(fail(link, failure));
+        }
+        if (facts.machine().disksChange()) {
+            return Optional.of(end(duty, "its disks change"));
+        }
+        if (duty.targets().shouldLeave(link.node(), guest, facts.others(), now)) {
+            boolean isDisarmed = facts.others().nodes().stream().anyMatch(NodeState::isDisarmed);
+            String why = isDisarmed ? "the cluster is disarmed" : "it leaves that node";
+            return Optional.of(end(duty, isWanted() ? why : null));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> failure() {
+        if (facts.link().failure() != null) {
+            return Optional.of(facts.link().failure());
+        }
+        if (facts.link().isLeaving()) {
+            return Optional.of("its node is being stopped");
+        }
+        return Optional.ofNullable(guest.mirror())
+                .filter(recorded -> recorded.isAfter(duty.said()))
+                .map(recorded -> String.valueOf(recorded.reason()));
+    }
+
+    private Step fail(Link link, String reason) {
+        return end(duty.afterFailure(link, now), reason).and(new MirrorAction.GiveUpMigration(link.node(), reason));
+    }
+
+    /** The log cannot count on a mirror that was never in sync, so no write waits for it. */
+    private static Step endUnbound(Step end) {
+        return end.in(new Alone()).and(new MirrorAction.Release());
+    }
+
+    /** Reports that there is no mirror, if that is news. The reason is null if none is wanted. */
+    private Step end(MirrorDuty from, String reason) {
+        Mirror said = from.said();
+        boolean wasOpen = said != null && said.takesWrites();
+        if (said != null && !wasOpen && Objects.equals(reason, said.reason())) {
+            return step(from);
+        }
+        Mirror.Stage stage = reason == null ? Mirror.Stage.OFF : Mirror.Stage.LOST;
+        String node = reason != null && wasOpen ? said.node() : null;
+        return report(
+                from, new Mirror(from.run().epoch(), from.nextGeneration(now), stage, node, null, reason, 0), now);
+    }
+
+    private Step reportAgain() {
+        Step again = report(duty, duty.said(), now);
+        return duty.state().awaitsLog() ? ifSound(again) : again;
+    }
+
+    private Step ifSound(Step step) {
+        if (isDamaged()) {
+            return hold();
+        }
+        return facts.volume() == MirrorFacts.Volume.SOUND ? step : stay().and(new MirrorAction.CheckVolume());
+    }
+
+    /** A live migration would wait as long, perhaps with its machine paused. */
+    private Step hold() {
+        return facts.handover().role() == Role.NONE
+                ? stay()
+                : stay().and(new MirrorAction.GiveUpMigration(
+                        null, "its volume on " + duty.run().node() + " is damaged"));
+    }
+
+    private boolean isDamaged() {
+        return facts.volume() == MirrorFacts.Volume.UNSOUND
+                || guest.isDamagedOn(duty.run().node());
+    }
+
+    private boolean isLastWriter() {
+        return guest.lastWriter().epoch() == duty.run().epoch();
+    }
+
+    private boolean isWanted() {
+        return guest.spec().replication().isSynchronous()
+                || guest.openMigration().isPresent();
+    }
+
+    /** Rule M2. */
+    private boolean isEndRecorded() {
+        return !duty.said().isAfter(guest.mirror())
+                && guest.mirror().epoch() == duty.run().epoch();
+    }
+
+    private boolean isReportOverdue() {
+        return duty.said() != null
+                && duty.said().isAfter(guest.mirror())
+                && now.minus(duty.saidAt()).compareTo(REPORT_AGAIN) > 0;
+    }
+
+    private Step stay() {
+        return step(duty);
+    }
+
+    private static Mirror firstReport(MirrorDuty duty, Link link) {
+        return new Mirror(duty.run().epoch(), link.generation(), Mirror.Stage.SYNCING, link.node(), null, null, 0);
+    }
+
+    private static Step report(MirrorDuty duty, Mirror mirror, Duration now) {
+        return step(duty.saying(mirror, now), new MirrorAction.Report(mirror));
+    }
+
+    private static Step step(MirrorDuty duty, MirrorAction... actions) {
+        return new Step(duty, List.of(actions));
+    }
+}
