@@ -5,6 +5,7 @@ import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.message.Heartbeat;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class BeatFiling implements AutoCloseable {
     private final SeenBeats others;
     private final Ticks ticks = new Ticks("beats-filed", () -> LOOK, this::look);
     private KnownBeats filed;
+    private boolean closed;
     private volatile long filedSeq;
     private volatile long doneAt = System.nanoTime();
 
@@ -47,7 +49,9 @@ public final class BeatFiling implements AutoCloseable {
     }
 
     synchronized void look() {
-        file(false);
+        if (!closed) {
+            file(false);
+        }
     }
 
     private void file(boolean isLast) {
@@ -71,6 +75,8 @@ public final class BeatFiling implements AutoCloseable {
             filed = isDue ? known : before;
             doneAt = System.nanoTime();
             filedSeq = own.get().isPresent() ? filed.of(node).map(KnownBeat::seq).orElse(0L) : 0;
+        } catch (ClosedByInterruptException interrupted) {
+            LOG.debug("Interrupted while saving the latest known heartbeats. The file on disk is whole.");
         } catch (IOException failed) {
             if (filedSeq != Long.MAX_VALUE) {
                 LOG.warn("Cannot save the latest known heartbeats to disk, retrying: {}", failed.getMessage());
@@ -102,6 +108,12 @@ public final class BeatFiling implements AutoCloseable {
     @Override
     public synchronized void close() {
         ticks.endNow();
+        closed = true;
+        // A node is stopped by an interrupt, and an interrupted thread cannot write to a channel.
+        boolean wasInterrupted = Thread.interrupted();
         file(true);
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

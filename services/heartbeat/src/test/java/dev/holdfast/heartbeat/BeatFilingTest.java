@@ -37,4 +37,25 @@ class BeatFilingTest {
             assertThat(file.read().of("a")).contains(firstAfterCut);
         }
     }
+
+    @Test
+    void aNodeThatIsInterruptedAtItsEndKeepsItsEvidence(@TempDir Path folder) throws IOException {
+        BeatsFile file = new BeatsFile(folder);
+        BeatFiling filing = new BeatFiling("a", file, () -> Optional.of(acknowledged), () -> 0, new SeenBeats());
+        filing.look();
+        KnownBeat last = new KnownBeat(LIFE, 11, 33);
+        acknowledged = last;
+
+        Thread.currentThread().interrupt();
+        filing.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(file.read().of("a")).contains(last);
+
+        acknowledged = new KnownBeat(LIFE, 5000, 9000);
+        filing.look();
+        assertThat(file.read().of("a"))
+                .as("the file is the next incarnation's by now")
+                .contains(last);
+    }
 }
