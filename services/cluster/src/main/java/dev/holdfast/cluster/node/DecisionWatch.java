@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -57,6 +58,7 @@ public final class DecisionWatch implements AutoCloseable {
     private volatile ClusterView cluster;
     private volatile long lag = -1;
     private volatile long turnedAt;
+    private final AtomicLong updates = new AtomicLong();
     private Consumer<byte[], byte[]> consumer;
     private ReadingLoop loop;
 
@@ -108,6 +110,7 @@ public final class DecisionWatch implements AutoCloseable {
                 tell(record);
             } else {
                 learn(record);
+                updates.incrementAndGet();
             }
         }
         OptionalLong state = consumer.currentLag(STATE);
@@ -152,6 +155,11 @@ public final class DecisionWatch implements AutoCloseable {
                 default -> { }
             }
         }
+    }
+
+    /** How many records of the state were read. While it grows, the log and the decision maker work. */
+    public long updates() {
+        return updates.get();
     }
 
     /** The nodes by name. */

@@ -36,7 +36,11 @@ final class HostOrders {
     }
 
     /** @param line null if it is not allowed */
-    private record Order(String id, long number, String line, boolean endsHost) {}
+    private record Order(String id, long number, String line, boolean endsHost) {
+        boolean isReboot() {
+            return endsHost && number != 0;
+        }
+    }
 
     private final String node;
     private final Incarnation incarnation;
@@ -44,6 +48,7 @@ final class HostOrders {
     private final Path output;
     private String seen = "";
     private int looks;
+    private boolean awaitsReboot;
     private volatile Outcome outcome = Outcome.NONE;
 
     HostOrders(String node, Incarnation incarnation, NodeFolder folder) {
@@ -57,10 +62,24 @@ final class HostOrders {
         return outcome;
     }
 
-    /** Returns at once. */
-    void look(Plans plans, HostFile allowed) {
+    /** Whether it has the order to reboot, and has not begun. */
+    boolean awaitsReboot() {
+        return awaitsReboot;
+    }
+
+    /**
+     * Returns at once.
+     *
+     * @param canBeSpared whether the log answers and the other nodes are live; a reboot waits for that
+     */
+    void look(Plans plans, HostFile allowed, boolean canBeSpared) {
         Order order = orderOf(plans, allowed);
         looks = order != null && order.id().equals(seen) ? looks + 1 : 1;
+        boolean isReboot = order != null && order.isReboot();
+        if (isReboot && looks == LOOKS && !canBeSpared) {
+            looks--;
+        }
+        awaitsReboot = isReboot && looks < LOOKS;
         seen = order == null ? "" : order.id();
         if (looks == 1 && outcome.isFailedPowerOff()) {
             outcome = Outcome.NONE;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ public final class HostService implements AutoCloseable {
     private final NodeFacts node;
     private final Path file;
     private final Supplier<Plans> plans;
+    private final LongSupplier updates;
+    private final RebootCheck rebootCheck;
     private final GuardClient guard;
     private final TopicWriter<HostReport> topic;
     private final HostOrders orders;
@@ -50,16 +53,22 @@ public final class HostService implements AutoCloseable {
     private HostReport filed;
     private long reportsFrom;
 
-    /** @param plans as the log shows them by now */
+    /**
+     * @param plans as the log shows them by now
+     * @param updates how many updates of the cluster's state were read here; each report causes one
+     */
     public HostService(
             NodeFacts node,
             NodeFolder folder,
             Supplier<Plans> plans,
+            LongSupplier updates,
             GuardClient guard,
             TopicWriter<HostReport> topic) {
         this.node = node;
         this.file = folder.hostYaml();
         this.plans = plans;
+        this.updates = updates;
+        this.rebootCheck = new RebootCheck(node.node());
         this.guard = guard;
         this.topic = topic;
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
@@ -87,7 +96,7 @@ public final class HostService implements AutoCloseable {
             if (turn % READS_EVERY == 0) {
                 read();
             }
-            orders.look(plans.get(), allowed);
+            orders.look(plans.get(), allowed, rebootCheck.passes(node.nodes().get(), updates.getAsLong()));
             if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
@@ -126,11 +135,14 @@ public final class HostService implements AutoCloseable {
         if (!topic.carries(report)) {
             // The decision maker may learn of a new schema later than this process, and would refuse the report.
             reportsFrom = turn + READS_EVERY;
-        } else if (turn >= reportsFrom && (!report.equals(filed) || turn % MEASURES_EVERY == 0 && !isOnLog())) {
+        } else if (turn >= reportsFrom
+                && (!report.equals(filed) || orders.awaitsReboot() || turn % MEASURES_EVERY == 0 && !isOnLog())) {
             // One that is not acknowledged may still arrive.
             filed = null;
+            long updatesBefore = updates.getAsLong();
             topic.send(node.node(), report).get(READS_EVERY, TimeUnit.SECONDS);
             filed = report;
+            rebootCheck.acknowledged(updatesBefore);
         }
     }
 

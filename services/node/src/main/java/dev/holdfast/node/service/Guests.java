@@ -96,8 +96,8 @@ record Guests(
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
-        HostService host = new HostService(node, folder, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE), guard,
-                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
+        HostService host = new HostService(node, folder, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE),
+                log::updates, guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
         return new Running(service, watch, host, alerts, fencing, reports);
     }
 

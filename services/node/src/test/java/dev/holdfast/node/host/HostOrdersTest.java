@@ -6,9 +6,13 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.plan.RollingReboot;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,12 +38,49 @@ class HostOrdersTest {
         HostOrders orders = new HostOrders("a", new Incarnation(1, 1), folder);
 
         while (!orders.outcome().isFailedPowerOff()) {
-            orders.look(stopped, allowed);
+            orders.look(stopped, allowed, false);
             Thread.sleep(10);
         }
 
         assertThat(orders.outcome().failure()).contains("ended with 3");
-        orders.look(Plans.NONE, allowed);
+        orders.look(Plans.NONE, allowed, false);
         assertThat(orders.outcome()).isEqualTo(HostOrders.Outcome.NONE);
+    }
+
+    @Test
+    @Timeout(60)
+    void aRebootWaitsUntilTheLogAnswersAndTheOthersAreLive() throws Exception {
+        NodeFolder folder = new NodeFolder(root);
+        Files.createDirectories(folder.run());
+        Files.createDirectories(folder.logs());
+        HostFile allowed = HostFile.read(Files.writeString(folder.hostYaml(), "reboot: exit 3"));
+        Plans ordered = Plans.NONE.with(
+                Plans::reboot,
+                new RollingReboot(
+                        "me", null, false, List.of("a"), RollingReboot.Stage.REBOOTING, 7, Duration.ZERO, 1, null));
+        HostOrders orders = new HostOrders("a", new Incarnation(1, 1), folder);
+        RebootCheck check = new RebootCheck("a");
+        List<NodeState> live = List.of(NodeState.absent("b").with(Liveness.LIVE));
+        List<NodeState> suspect = List.of(NodeState.absent("b").with(Liveness.SUSPECT));
+
+        for (int look = 0; look < 3; look++) {
+            check.acknowledged(5);
+            orders.look(ordered, allowed, check.passes(suspect, 6));
+            // The log has taken no further report.
+            orders.look(ordered, allowed, check.passes(live, 7));
+            // It has, but the decision maker is silent.
+            check.acknowledged(7);
+            orders.look(ordered, allowed, check.passes(live, 7));
+        }
+        assertThat(orders.awaitsReboot()).isTrue();
+        assertThat(folder.run().resolve("last-host-order")).doesNotExist();
+
+        check.acknowledged(7);
+        orders.look(ordered, allowed, check.passes(live, 8));
+        assertThat(orders.awaitsReboot()).isFalse();
+        while (orders.outcome().failure() == null) {
+            Thread.sleep(10);
+        }
+        assertThat(orders.outcome().failure()).contains("ended with 3");
     }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.RollingReboot.Stage;
@@ -140,12 +141,28 @@ final class RebootRules {
         Optional<Reason> awaited = awaited(state, reboot);
         if (trouble.isPresent()) {
             halt(turn, reboot, trouble.get());
+        } else if (isOrderUnsafe(state, reboot)) {
+            advance(turn, reboot, Stage.UPDATED);
         } else if (awaited.isEmpty()) {
             goOn(turn, reboot);
         } else if (PlanRules.hasPassed(state, reboot.since(), LONGEST)
                 && first(state, guest -> guest.openMigration().isPresent()).isEmpty()) {
             halt(turn, reboot, Reason.of("reboot-timeout", "after %s, %s", DurationText.of(LONGEST), awaited.get()));
         }
+    }
+
+    /** The host waits a few seconds before it acts. If the log comes to need its vote meanwhile, the order is taken back. */
+    private static boolean isOrderUnsafe(ClusterState state, RollingReboot reboot) {
+        if (reboot.stage() != Stage.REBOOTING || !state.hasRules(RulesVersion.V4)) {
+            return false;
+        }
+        NodeState node = state.node(reboot.node());
+        boolean isStillUp =
+                node.isLive() && node.shutdown() == null && node.incarnation().boot() == reboot.boot();
+        boolean isNeeded = state.settings().voters().stream()
+                        .anyMatch(voter -> !state.node(voter).isLive())
+                || VoterSync.whyNeeded(state, node.name()) != null;
+        return isStillUp && isNeeded;
     }
 
     /** What halts it at once. A node that is only suspect is waited for. */
@@ -282,6 +299,9 @@ final class RebootRules {
                             RollingReboot::left,
                             reboot.left().subList(1, reboot.left().size())),
                     Stage.WAITING);
+        } else if (reboot.stage() == Stage.UPDATED && turn.state().hasRules(RulesVersion.V4)) {
+            // With the boot counter as it was: the host may have carried out an order that was taken back too late.
+            advance(turn, reboot, Stage.REBOOTING);
         } else {
             advance(
                     turn,
