@@ -24,6 +24,20 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportWriter.class);
     private static final Duration RETRY = Duration.ofMillis(200);
 
+    /** From so many waiting reports on, those with a {@link Ranked} subject replace each other. */
+    private static final int BACKLOG = 256;
+
+    /**
+     * The subject of reports that are each worth filing, and may come out of order. In a backlog only the highest waits.
+     *
+     * @param minor decides between two of the same major
+     */
+    public record Ranked(Object subject, long major, long minor) {
+        private boolean isAbove(Ranked other) {
+            return major != other.major ? major > other.major : minor > other.minor;
+        }
+    }
+
     /** By subject, oldest first. A report without a subject has a key of its own. */
     private final SequencedMap<Object, T> waiting = new LinkedHashMap<>();
     private final AtomicInteger unacknowledged = new AtomicInteger();
@@ -53,6 +67,13 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
     /** Takes a report; returns at once. */
     public synchronized void file(T report) {
         Object about = subject.apply(report).map(Object.class::cast).orElseGet(Object::new);
+        if (about instanceof Ranked ranked) {
+            about = waiting.size() < BACKLOG ? new Object() : ranked.subject();
+            T rival = waiting.get(about);
+            if (rival != null && subject.apply(rival).orElseThrow() instanceof Ranked other && other.isAbove(ranked)) {
+                return;
+            }
+        }
         if (waiting.putLast(about, report) == null) {
             unacknowledged.incrementAndGet();
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.messaging.ReportWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ final class RoutineReports {
     private RoutineReports() {}
 
     /** Empty for a report that somebody may be waiting for, or that no later one repeats. */
-    static Optional<List<String>> subjectOf(ReplicaReport report) {
+    static Optional<?> subjectOf(ReplicaReport report) {
         return switch (report) {
             case ReplicaReport.SnapshotTaken taken
             when !taken.last() && taken.command() == null -> Optional.of(List.of("taken", taken.guest()));
@@ -20,6 +21,12 @@ final class RoutineReports {
             when failed.snapshot() != null -> Optional.of(List.of("failed", failed.guest(), failed.target()));
             case ReplicaReport.TransferUnderWay transfer ->
                 Optional.of(List.of("under way", transfer.guest(), transfer.target()));
+            // A named snapshot whose report gives way is offered again, and so reported again.
+            case ReplicaReport.Replicated stored ->
+                Optional.of(new ReportWriter.Ranked(
+                        List.of("stored", stored.guest()),
+                        stored.snapshot().epoch(),
+                        stored.snapshot().sequence()));
             default -> Optional.empty();
         };
     }

@@ -5,9 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.encoding.Codecs;
+import dev.holdfast.encoding.Decoded;
+import dev.holdfast.messaging.RecordEncoder;
+import dev.holdfast.messaging.ReportWriter;
+import dev.holdfast.messaging.Source;
+import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
 class RoutineReportsTest {
@@ -48,5 +58,37 @@ class RoutineReportsTest {
 
     private static ReplicaReport failed(String target, Snapshot snapshot) {
         return new ReplicaReport.ReplicationFailed("db", "a", FIRST, target, "no route", 1, snapshot, null);
+    }
+
+    @Test
+    void aTargetInALongCutKeepsFewReportsAndTheOneOfItsNewestReplica() {
+        MockProducer<byte[], byte[]> stalled =
+                new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
+        Codecs codecs = Codecs.derivingIds();
+        RecordEncoder encoder =
+                new RecordEncoder(codecs, new Source("test", "b", "replication"), InstantSource.system());
+        try (ReportWriter<ReplicaReport> writer = new ReportWriter<>(
+                new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, stalled, encoder),
+                ReplicaReport::guest,
+                RoutineReports::subjectOf,
+                "reports")) {
+            // The last is an old, named one.
+            LongStream.concat(LongStream.rangeClosed(1, 5000), LongStream.of(400))
+                    .forEach(sequence -> writer.file(
+                            new ReplicaReport.Replicated("db", "b", FIRST, snapshot(sequence), 1, Duration.ZERO)));
+            while (!writer.isDone()) {
+                stalled.completeNext();
+                Thread.yield();
+            }
+        }
+
+        assertThat(stalled.history())
+                .extracting(sent -> (Decoded.Value)
+                        codecs.of(TopicCatalogue.REPLICA_REPORTS).decode(sent.value()))
+                .extracting(read ->
+                        ((ReplicaReport.Replicated) read.body()).snapshot().sequence())
+                .hasSizeLessThan(300)
+                .startsWith(1L, 2L, 3L)
+                .endsWith(5000L);
     }
 }
