@@ -2571,8 +2571,8 @@ components:
     guest.specs-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
-      x-version: 5
-      x-derived-id: 1102107779
+      x-version: 6
+      x-derived-id: 2117955580
       schema:
         type: record
         name: GuestSpecsValue
@@ -3411,6 +3411,11 @@ components:
                     doc: 'What a removed guest of that name left on the nodes, for the new one to go on with. Null: a new
                       guest begins with an empty volume; a guest that is there goes on with its own in either case.'
                     default: null
+                  - name: fresh
+                    type: boolean
+                    doc: 'True if the replicas of a new guest may replace those that a removed guest of that name left. False:
+                      those are kept as branches, unless it goes on with them.'
+                    default: false
             doc: 'What is said: one of the records this topic carries.'
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -5904,8 +5909,8 @@ components:
     replica.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
-      x-version: 3
-      x-derived-id: 1438458544
+      x-version: 4
+      x-derived-id: 1913111797
       schema:
         type: record
         name: ReplicaReportsValue
@@ -6300,7 +6305,7 @@ components:
                     type:
                       type: record
                       name: Backup
-                      doc: A complete backup at a target.
+                      doc: A finished backup at a target.
                       fields:
                         - name: id
                           type: string
@@ -6345,6 +6350,13 @@ components:
                         - name: remarks
                           type: string
                           doc: What the program wrote to its standard error, without secrets; may be empty.
+                        - name: leftOut
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'Names the files of the volume that it lacks: it is incomplete. Null: it has all, or its release
+                            did not say.'
+                          default: null
                     doc: The backup.
                   - name: target
                     type:
@@ -6683,7 +6695,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1404234464
+      x-derived-id: 2019433239
       schema:
         type: record
         name: ClusterEventsValue
@@ -8645,6 +8657,11 @@ components:
                           - name: spec
                             type: GuestSpec
                             doc: The specification now in force.
+                          - name: fresh
+                            type: boolean
+                            doc: True if the replicas of this new guest may replace those that a removed guest of that name
+                              left.
+                            default: false
                       - type: record
                         name: GuestRemoving
                         doc: A guest is to be forgotten as soon as nothing can be running it.
@@ -9566,7 +9583,7 @@ components:
                             type:
                               type: record
                               name: Backup
-                              doc: A complete backup at a target.
+                              doc: A finished backup at a target.
                               fields:
                                 - name: id
                                   type: string
@@ -9611,6 +9628,13 @@ components:
                                 - name: remarks
                                   type: string
                                   doc: What the program wrote to its standard error, without secrets; may be empty.
+                                - name: leftOut
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'Names the files of the volume that it lacks: it is incomplete. Null: it has all, or
+                                    its release did not say.'
+                                  default: null
                             doc: The backup.
                           - name: target
                             type:
@@ -10980,7 +11004,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1390404474
+      x-derived-id: 1207833543
       schema:
         type: record
         name: ClusterStateValue
@@ -14115,7 +14139,7 @@ components:
                               items:
                                 type: record
                                 name: Backup
-                                doc: A complete backup at a target.
+                                doc: A finished backup at a target.
                                 fields:
                                   - name: id
                                     type: string
@@ -14160,6 +14184,13 @@ components:
                                   - name: remarks
                                     type: string
                                     doc: What the program wrote to its standard error, without secrets; may be empty.
+                                  - name: leftOut
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'Names the files of the volume that it lacks: it is incomplete. Null: it has all,
+                                      or its release did not say.'
+                                    default: null
                             doc: The newest backups at the present target, oldest first, at most 8.
                           - name: failure
                             type:
@@ -14799,6 +14830,13 @@ components:
                             doc: 'The replica that was ordered on a person''s word, which then covers no older one. Null:
                               none.'
                             default: null
+                          - name: earlierOn
+                            type:
+                              type: array
+                              items: string
+                            doc: Nodes that have no copy of it yet, and may still hold replicas of a removed guest of its
+                              name. Those become branches.
+                            default: []
                     doc: 'Which of its volumes can be trusted. Null: all.'
                     default: null
             doc: 'What is said: one of the records this topic carries.'
@@ -14806,7 +14844,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1398067120
+      x-derived-id: 1281207445
       schema:
         type: record
         name: AuditJournalValue
@@ -16855,6 +16893,11 @@ components:
                                 - name: spec
                                   type: GuestSpec
                                   doc: The specification now in force.
+                                - name: fresh
+                                  type: boolean
+                                  doc: True if the replicas of this new guest may replace those that a removed guest of that
+                                    name left.
+                                  default: false
                             - type: record
                               name: GuestRemoving
                               doc: A guest is to be forgotten as soon as nothing can be running it.
@@ -17782,7 +17825,7 @@ components:
                                   type:
                                     type: record
                                     name: Backup
-                                    doc: A complete backup at a target.
+                                    doc: A finished backup at a target.
                                     fields:
                                       - name: id
                                         type: string
@@ -17827,6 +17870,13 @@ components:
                                       - name: remarks
                                         type: string
                                         doc: What the program wrote to its standard error, without secrets; may be empty.
+                                      - name: leftOut
+                                        type:
+                                          - 'null'
+                                          - string
+                                        doc: 'Names the files of the volume that it lacks: it is incomplete. Null: it has
+                                          all, or its release did not say.'
+                                        default: null
                                   doc: The backup.
                                 - name: target
                                   type:

@@ -40,6 +40,7 @@ public final class RoutedSender implements SnapshotSender {
             String node,
             Incarnation incarnation,
             VolumeDriver driver,
+            RunAncestors beginnings,
             Function<String, Route> routes,
             Duration connectLimit,
             Duration stallLimit,
@@ -49,7 +50,7 @@ public final class RoutedSender implements SnapshotSender {
         this.incarnation = incarnation;
         this.sender = new ReplicaSender(
                 driver, new ReplicaSender.Config(connectLimit, stallLimit, STORE_LIMIT), bandwidth);
-        this.beginnings = new RunAncestors(driver);
+        this.beginnings = beginnings;
         this.routes = routes;
         this.incarnations = incarnations;
     }
@@ -82,7 +83,7 @@ public final class RoutedSender implements SnapshotSender {
         try {
             Hello hello = new Hello(
                     guest, epoch, node, incarnation, target, known.get(), snapshot.id(),
-                    sender.bases(volume, snapshot.id()), beginnings.of(volume, epoch), volume);
+                    sender.bases(volume, snapshot.id()), Optional.of(beginnings.of(guest, volume, epoch, target)), volume);
             return switch (sender.send(routes.apply(target), hello, progress)) {
                 case SendOutcome.Stored stored when stored.snapshot().id().equals(snapshot.id()) ->
                     new Sent.Arrived(stored.bytes());

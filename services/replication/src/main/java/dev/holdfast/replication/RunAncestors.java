@@ -2,50 +2,84 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Ancestor;
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the volume of each guest that runs here went back to when it was started: targets judge by it what they hold. */
-final class RunAncestors {
+/**
+ * What the volume of each guest went back to when it was last started here: targets judge by it what they hold. It is noted in a
+ * file, because retention soon deletes the snapshots that show it, and a run may outlast this process.
+ */
+public final class RunAncestors {
+
+    private static final Pattern NOTE = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,19})\n");
 
     private record Beginning(long epoch, Ancestor ancestor) {}
 
     private final VolumeDriver driver;
-    private final Map<String, Beginning> byVolume = new ConcurrentHashMap<>();
+    private final Path folder;
+    private final Function<String, Optional<GuestState>> known;
 
-    RunAncestors(VolumeDriver driver) {
+    /**
+     * @param folder for one note of each volume; made if needed
+     * @param known a guest as the log shows it by now; empty before that was read here
+     */
+    public RunAncestors(VolumeDriver driver, Path folder, Function<String, Optional<GuestState>> known) {
         this.driver = driver;
+        this.folder = folder;
+        this.known = known;
     }
 
-    /** To be called before the first snapshot of the run: older ones may go with it, and then nothing can be said any more. */
+    /** To be called before the first snapshot of the run. A start that is read again changes nothing. */
     void begins(StartGuest start) throws IOException {
         String volume = start.spec().storageName();
-        byVolume.remove(volume);
-        if (start.newVolume()) {
-            byVolume.put(volume, new Beginning(start.epoch(), Ancestor.ofNewVolume(start.epoch())));
-            return;
+        if (noted(volume).filter(last -> last.epoch() >= start.epoch()).isEmpty()) {
+            Ancestor ancestor = start.newVolume() ? Ancestor.ofNewVolume(start.epoch()) : newestBefore(volume, start.epoch());
+            Files.createDirectories(folder);
+            // A start must not wait for the disk, and a lost note only makes a target keep more.
+            AtomicFile.replaceUnsynced(folder.resolve(volume), start.epoch() + " " + ancestor.epoch() + " " + ancestor.sequence() + "\n");
         }
-        // With its mirror, it holds all that any snapshot of that run does.
-        boolean isComplete = new MirrorStore(driver, volume).wasApplied(start.epoch());
-        Stream.concat(driver.snapshots(volume).stream(), driver.replicas(volume).stream())
-                .map(StoredSnapshot::snapshot)
-                .max(Snapshot.NEWEST_LAST)
-                .filter(newest -> newest.epoch() < start.epoch())
-                .ifPresent(newest -> byVolume.put(volume, new Beginning(
-                        start.epoch(), new Ancestor(newest.epoch(), isComplete ? Long.MAX_VALUE : newest.sequence()))));
     }
 
-    /** Empty if it is not known, as in a process that did not see the start under that epoch. */
-    Optional<Ancestor> of(String volume, long epoch) {
-        return Optional.ofNullable(byVolume.get(volume))
-                .filter(beginning -> beginning.epoch() == epoch)
-                .map(Beginning::ancestor);
+    /** What to tell that target. Without a note, only the snapshots that are still here count. */
+    Ancestor of(String guest, String volume, long epoch, String target) throws IOException {
+        GuestState state = known.apply(guest).orElseThrow(() -> new IOException("this node has not read the state of " + guest + " yet"));
+        if (state.volumes().earlierOn().contains(target)) {
+            return Ancestor.NONE;
+        }
+        Optional<Beginning> run = noted(volume).filter(last -> last.epoch() == epoch);
+        return run.isPresent() ? run.get().ancestor() : newestBefore(volume, epoch);
+    }
+
+    private Ancestor newestBefore(String volume, long epoch) throws IOException {
+        // With its mirror, it holds all that any snapshot of that run does.
+        boolean isComplete = new MirrorStore(driver, volume).wasApplied(epoch);
+        return Stream.concat(driver.snapshots(volume).stream(), driver.replicas(volume).stream())
+                .map(StoredSnapshot::snapshot)
+                .filter(each -> each.epoch() < epoch)
+                .max(Snapshot.NEWEST_LAST)
+                .map(newest -> new Ancestor(newest.epoch(), isComplete ? Long.MAX_VALUE : newest.sequence()))
+                .orElse(Ancestor.NONE);
+    }
+
+    private Optional<Beginning> noted(String volume) throws IOException {
+        Path file = folder.resolve(volume);
+        Matcher note = NOTE.matcher(Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+        return note.matches()
+                ? Optional.of(new Beginning(
+                        Long.parseLong(note.group(1)), new Ancestor(Long.parseLong(note.group(2)), Long.parseLong(note.group(3)))))
+                : Optional.empty();
     }
 }

@@ -46,6 +46,7 @@ class StorageNameTest {
                     "a",
                     Store.LIFE,
                     owner.driver,
+                    RunAncestorsTest.ofAnyGuest(owner),
                     node -> new PipeRoute(node, server),
                     patience,
                     patience,

@@ -35,7 +35,15 @@ class TargetFeedTest {
         };
         Duration limit = Duration.ofSeconds(30);
         SnapshotSender failing = new RoutedSender(
-                "a", Store.LIFE, store.driver, broken, limit, limit, Bandwidth.UNLIMITED, _ -> Optional.of(Store.LIFE));
+                "a",
+                Store.LIFE,
+                store.driver,
+                RunAncestorsTest.ofAnyGuest(store),
+                broken,
+                limit,
+                limit,
+                Bandwidth.UNLIMITED,
+                _ -> Optional.of(Store.LIFE));
 
         try (TargetFeed feed = new TargetFeed(
                 Store.GUEST,

@@ -36,8 +36,17 @@ import java.util.stream.Collectors;
 /** The backups of one guest at one target. Each method ends soon when the thread is interrupted. */
 public final class Archive implements BackupSource {
 
-    /** A backup as the repository lists it. Whoever may add a backup can forge these times. */
-    public record Listed(String id, Instant at, Instant dataAt) {}
+    /**
+     * A backup as the repository lists it. Whoever may add a backup can forge these times.
+     *
+     * @param incomplete whether its snapshot lacked files of the volume
+     */
+    public record Listed(String id, Instant at, Instant dataAt, boolean incomplete) {
+        /** A complete one. */
+        public Listed(String id, Instant at, Instant dataAt) {
+            this(id, at, dataAt, false);
+        }
+    }
 
     /**
      * What a backup says of itself.
@@ -133,7 +142,8 @@ public final class Archive implements BackupSource {
                     isFirst.get(),
                     Duration.ofNanos(System.nanoTime() - began).truncatedTo(ChronoUnit.MILLIS),
                     engine,
-                    summary.remarks());
+                    summary.remarks(),
+                    source.snapshot().leftOut());
         } catch (IOException unreadable) {
             endIfInterrupted();
             throw BackupJob.unreadable(guest, describe(unreadable));
@@ -152,7 +162,11 @@ public final class Archive implements BackupSource {
         for (ResticSnapshot snapshot : all) {
             boolean doubtful = Tags.values(snapshot, Tags.RUN).stream().anyMatch(failed::contains);
             if (Tags.isBackup(snapshot) && (!doubtful || !isIncomplete(snapshot.id(), all))) {
-                listed.add(new Listed(snapshot.id(), snapshot.time(), Tags.dataAt(snapshot)));
+                listed.add(new Listed(
+                        snapshot.id(),
+                        snapshot.time(),
+                        Tags.dataAt(snapshot),
+                        snapshot.tags().contains(Tags.LEFT_OUT)));
             }
         }
         return listed;

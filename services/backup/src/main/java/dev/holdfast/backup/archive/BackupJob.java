@@ -157,6 +157,9 @@ final class BackupJob {
     private List<String> arguments(Description description, String parent) {
         List<String> arguments = flags(Tags.BACKUP);
         arguments.addAll(List.of("--tag", Tags.DATA_AT + job.dataAt()));
+        if (source.snapshot().leftOut() != null) {
+            arguments.addAll(List.of("--tag", Tags.LEFT_OUT));
+        }
         description.devices().forEach(device -> arguments.addAll(List.of("--tag", Tags.NEEDS + device.snapshot())));
         arguments.addAll(parent == null ? List.of("--force") : List.of("--parent", parent));
         if (description.layout() == Layout.PARTS) {

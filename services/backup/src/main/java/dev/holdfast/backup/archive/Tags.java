@@ -12,6 +12,9 @@ public final class Tags {
     static final String DEVICE = "holdfast-device";
     /** A note that its run may have stored less than its source. Anybody can add one, so it is only a reason to look. */
     static final String FAILED = "holdfast-failed";
+    /** On a backup of a snapshot that lacked files of its volume. */
+    static final String LEFT_OUT = "holdfast-incomplete";
+
     /** The same on all snapshots of one attempt. */
     static final String RUN = "run=";
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * Which snapshots of one guest stay.
+ * Which snapshots of one repository stay.
  *
  * <p>Whoever has a node's files can add snapshots with any time and any tags. So the rule uses only the time of arrival and the log,
  * and prefers the first backup of a period: one that is added later does not push it out.
@@ -61,11 +61,15 @@ public final class ThinningRule {
 
     /** The fate of each snapshot by its id, oldest first. Days, weeks from Monday and months are those of UTC. */
     public static Map<String, RetentionDecision> fates(List<Arrival> arrivals, Known known, Instant now) {
-        Map<String, RetentionDecision> fates = new ThinningRule(arrivals, known, now).decide();
+        Map<String, RetentionDecision> fates = new ThinningRule(arrivals, known, now).fates;
         List<Arrival> byLog = arrivals.stream().map(each -> byLog(each, known)).toList();
-        new ThinningRule(byLog, known, now)
-                .decide()
-                .forEach((id, fate) -> fates.replace(id, RetentionDecision.REMOVE, fate));
+        for (Known history : known.histories()) {
+            for (List<Arrival> times : List.of(arrivals, byLog)) {
+                Map<String, RetentionDecision> own = new ThinningRule(times, history, now).decide();
+                own.keySet().retainAll(history.backups().keySet());
+                own.forEach((id, fate) -> fates.replace(id, RetentionDecision.REMOVE, fate));
+            }
+        }
         return fates;
     }
 

@@ -127,4 +127,20 @@ class ArchiveTroubleTest extends ArchiveFixture {
 
         assertFails(Kind.OTHER, "The restore needs", () -> restoring.into(temp.resolve("restored")));
     }
+
+    @Test
+    void aBackupOfASnapshotThatLacksAFileSaysSoAndStillRestoresTheOthers() throws Exception {
+        shell(
+                live,
+                "echo 1 > open; d=$(printf 'd%.0s' $(seq 250)); for i in $(seq 15); do mkdir $d; cd $d; done;"
+                        + " e=$(printf 'e%.0s' $(seq 230)); mkdir $e; echo 2 > $e/deep-down");
+
+        Backup backup = backUp(Layout.PARTS, GONE);
+
+        assertThat(backup.leftOut()).startsWith("not copied: 'ddd").contains("…", "deep-down");
+        assertThat(archive.list()).extracting(Archive.Listed::incomplete).containsExactly(true);
+        Path file = temp.resolve("open");
+        archive.get(archive.open(backup.id()), "open", file, Progress.NONE);
+        assertThat(file).hasContent("1");
+    }
 }

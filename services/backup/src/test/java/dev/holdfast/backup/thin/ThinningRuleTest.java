@@ -224,6 +224,57 @@ class ThinningRuleTest {
         assertThat(kept(BackupKeep.DEFAULT, NOW)).containsAll(good);
     }
 
+    @Test
+    void aRemovedGuestKeepsItsHistoryByItsOwnKeepWhateverItsSuccessorDoes() {
+        year(Duration.ZERO, NOT_PROVEN);
+        Instant later = NOW.plus(Duration.ofDays(800));
+        List<String> alone = kept(BackupKeep.DEFAULT, later);
+        Set<String> ofRemoved = Set.copyOf(log.keySet());
+        String surplus = add(later.minus(Duration.ofDays(9)), NOT_PROVEN);
+        add(later.minus(Duration.ofDays(2)), PROVEN);
+
+        Map<String, RetentionDecision> fates = ThinningRule.fates(
+                arrivals,
+                new Known(
+                        NOTHING,
+                        log,
+                        made,
+                        requested,
+                        Set.of(),
+                        List.of(new Known.Removed(BackupKeep.DEFAULT, ofRemoved))),
+                later);
+
+        assertThat(fates).containsEntry(surplus, RetentionDecision.REMOVE);
+        assertThat(ofRemoved)
+                .filteredOn(id -> fates.get(id) != RetentionDecision.REMOVE)
+                .containsExactlyInAnyOrderElementsOf(alone);
+        assertThat(kept(NOTHING, later)).as("as one history").doesNotContainAnyElementsOf(ofRemoved);
+    }
+
+    @Test
+    void anIntruderWhoShortensAKeepAndRemovesTheGuestDeletesNothing() {
+        year(Duration.ZERO, NOT_PROVEN);
+
+        Known known = new Known(
+                BackupKeep.DEFAULT, log, made, requested, Set.of(), List.of(new Known.Removed(NOTHING, log.keySet())));
+
+        assertThat(ThinningRule.fates(arrivals, known, NOW)).isEqualTo(fates(BackupKeep.DEFAULT, NOW));
+    }
+
+    @Test
+    void incompleteBackupsPushOutNoCompleteOneEvenIfTheyAreProven() {
+        String older = add("2024-05-04T02:00:00Z", NOT_PROVEN);
+        String complete = add("2024-05-05T02:00:00Z", NOT_PROVEN);
+        year(Duration.ZERO, PROVEN);
+        Set<String> incomplete = new HashSet<>(log.keySet());
+        incomplete.removeAll(Set.of(older, complete));
+
+        assertThat(ThinningRule.fates(arrivals, new Known(NOTHING, log, made, requested, incomplete, List.of()), NOW))
+                .containsEntry(older, RetentionDecision.REMOVE)
+                .containsEntry(complete, RetentionDecision.NEWEST)
+                .containsEntry("2025-06-01T02:00:00Z", RetentionDecision.REMOVE);
+    }
+
     private void year(Duration shift, Verdict verdict) {
         for (int day = 0; day < 365; day++) {
             add(NEW_YEAR.plus(Duration.ofDays(day)).plus(shift), verdict);

@@ -90,6 +90,27 @@ class ThinningTest {
     }
 
     @Test
+    void theLastBackupOfARemovedGuestAndTheLastCompleteOneStay() throws Exception {
+        String ofRemoved = add("2023-03-01T02:00:00Z", Verdict.NOT_PROVEN);
+        String complete = add("2024-03-01T02:00:00Z", Verdict.NOT_PROVEN);
+        String surplus = add("2024-03-02T02:00:00Z", Verdict.PROVEN);
+        String newest = add("2024-03-03T02:00:00Z", Verdict.PROVEN);
+        Known known = new Known(
+                NOTHING,
+                log,
+                Map.of(),
+                Set.of(),
+                Set.of(surplus, newest),
+                List.of(new Known.Removed(NOTHING, Set.of(ofRemoved))));
+
+        thinning(false, Set.of(), Set.of()).run(Map.of("db", known));
+
+        assertThat(repository().snapshots())
+                .extracting(ResticSnapshot::id)
+                .containsExactlyInAnyOrder(ofRemoved, complete, newest);
+    }
+
+    @Test
     void aClientCannotChangeATimeOfArrival() throws Exception {
         String id = add("2024-03-01T02:00:00Z", Verdict.PROVEN);
         Path file = served.resolve("db/snapshots/" + id);

@@ -17,6 +17,11 @@ record RequestResult(String guest, Secrets secrets, Screen screen) {
     /** Returns the exit code. The end is null while the request stands. */
     int show(BackupEvent end) {
         return switch (end) {
+            case BackupEvent.BackupFiled filed
+            when filed.backup().isIncomplete() ->
+                failed(
+                        BackupText.incomplete(guest, filed.backup()),
+                        BackupFields.of(guest, filed.backup()).and("result", "incomplete"));
             case BackupEvent.BackupFiled filed -> made(filed);
             case BackupEvent.BackupFailureFiled filed ->
                 failed(

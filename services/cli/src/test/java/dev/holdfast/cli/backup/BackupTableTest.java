@@ -63,7 +63,8 @@ class BackupTableTest {
                                             ""),
                                     false,
                                     List.of(),
-                                    guest))
+                                    guest,
+                                    null))
                             .toList(),
                     null);
         }

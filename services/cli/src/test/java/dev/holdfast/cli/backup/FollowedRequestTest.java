@@ -85,6 +85,29 @@ class FollowedRequestTest {
     }
 
     @Test
+    void anIncompleteBackupFailsAndNamesWhatItLacks() {
+        Backup backup = new Backup(
+                "3f9a1c07ff",
+                "vault",
+                "b",
+                null,
+                AT,
+                AT,
+                3,
+                5,
+                2,
+                false,
+                Duration.ZERO,
+                "restic",
+                "",
+                "not copied: 'mail' (Permission denied)");
+        request.take(new BackupEvent.BackupFiled("db", 5, "mine", backup, null));
+
+        assertThat(show(request)).isOne();
+        assertThat(err.toString()).contains("is incomplete", "'mail'");
+    }
+
+    @Test
     void theResultOfAnotherOrderDoesNotEndIt() {
         request.see(guest(order(4, null), new BackupRequest(BackupOrder.Kind.MAKE, "mine", null), null));
         request.take(new BackupEvent.BackupFiled("db", 4, null, BACKUP, null));

@@ -55,6 +55,9 @@ final class BackupAnswers {
         return Optional.ofNullable(
                 switch (decision.event()) {
                     case BackupEvent.BackupFiled filed
+                    when id.equals(filed.commandId()) && filed.backup().isIncomplete() ->
+                        failed("The backup is incomplete", "bad", BackupText.incomplete(filed.guest(), filed.backup()));
+                    case BackupEvent.BackupFiled filed
                     when id.equals(filed.commandId()) ->
                         ended(
                                 "The backup is made",

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A complete backup at a target.
+ * A finished backup at a target.
  *
  * @param id restic's id of its snapshot, 64 hex digits
  * @param node the node that made it
@@ -18,6 +18,7 @@ import java.time.Instant;
  * @param first whether it was the first in its repository, so that it added everything
  * @param engine as {@code restic 0.14.0}
  * @param remarks what restic wrote to its standard error, without secrets; empty if nothing
+ * @param leftOut names the files of the volume that it lacks; null if it has all
  */
 public record Backup(
         String id,
@@ -32,7 +33,31 @@ public record Backup(
         boolean first,
         Duration took,
         String engine,
-        String remarks) {
+        String remarks,
+        String leftOut) {
+
+    /** One that lacks nothing. */
+    public Backup(
+            String id,
+            String target,
+            String node,
+            Snapshot replica,
+            Instant dataAt,
+            Instant at,
+            long files,
+            long bytes,
+            long added,
+            boolean first,
+            Duration took,
+            String engine,
+            String remarks) {
+        this(id, target, node, replica, dataAt, at, files, bytes, added, first, took, engine, remarks, null);
+    }
+
+    /** Whether its snapshot lacked files. Then it takes the place of no complete backup. */
+    public boolean isIncomplete() {
+        return leftOut != null;
+    }
 
     /** The first digits of an id, as restic shows them. */
     public static String shortId(String id) {

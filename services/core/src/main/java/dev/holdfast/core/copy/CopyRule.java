@@ -63,14 +63,16 @@ public final class CopyRule {
      *
      * @param epoch of the owner's run
      * @param theirs ids of the snapshots that the owner has
-     * @param ancestor what the owner's volume goes back to; empty if it does not know, and then nothing is judged
+     * @param ancestor what the owner's volume goes back to; empty if its release does not say, and then nothing is judged
      */
     public static boolean mayReplace(
             Snapshot replica, long epoch, Collection<String> theirs, Optional<Ancestor> ancestor) {
-        return replica.epoch() >= epoch
-                || theirs.contains(replica.id())
-                || ancestor.isEmpty()
-                || ancestor.get().includes(replica);
+        if (replica.epoch() >= epoch || ancestor.isEmpty()) {
+            return true;
+        }
+        // What the owner holds of an unrelated volume proves nothing: its own snapshots replace that too.
+        return !Ancestor.NONE.equals(ancestor.get())
+                && (theirs.contains(replica.id()) || ancestor.get().includes(replica));
     }
 
     /**

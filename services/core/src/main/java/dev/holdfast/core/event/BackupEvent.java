@@ -70,7 +70,7 @@ public sealed interface BackupEvent extends GuestEvent {
         @Override
         public String summary() {
             return backup.node() + " made backup " + Backup.shortId(backup.id()) + " of " + guest + " at "
-                    + backup.target();
+                    + backup.target() + (backup.isIncomplete() ? "; it is incomplete: " + backup.leftOut() : "");
         }
     }
 

@@ -64,8 +64,16 @@ public sealed interface GuestEvent extends Event
         }
     }
 
-    /** Declared, or its specification changed. */
-    record GuestDeclared(String guest, GuestSpec spec) implements GuestEvent {
+    /**
+     * Declared, or its specification changed.
+     *
+     * @param fresh whether the replicas of this new guest may replace those of a removed one
+     */
+    record GuestDeclared(String guest, GuestSpec spec, boolean fresh) implements GuestEvent {
+        public GuestDeclared(String guest, GuestSpec spec) {
+            this(guest, spec, false);
+        }
+
         @Override
         public String summary() {
             return guest + " declared, requested state: " + spec.requestedState().name().toLowerCase(java.util.Locale.ROOT);

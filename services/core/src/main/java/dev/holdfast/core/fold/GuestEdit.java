@@ -58,7 +58,7 @@ public final class GuestEdit {
     Migration migration;
     Map<String, Long> surplus;
     GuestPlan plan;
-    VolumeStatus volumes;
+    public VolumeStatus volumes;
 
     public GuestEdit(GuestState from) {
         name = from.name();

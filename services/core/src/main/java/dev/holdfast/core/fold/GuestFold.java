@@ -73,6 +73,9 @@ final class GuestFold {
         SupervisionFold.apply(state, edit, event);
         edit.spec = event.spec();
         GenerationFold.declared(state, edit);
+        if (known == null && !event.fresh()) {
+            VolumeFold.added(state, edit);
+        }
         if (edit.requested != event.spec().requestedState()) {
             request(edit, event.spec().requestedState());
         }

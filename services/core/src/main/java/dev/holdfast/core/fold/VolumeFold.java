@@ -17,6 +17,7 @@ import dev.holdfast.core.state.Sorted;
 import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
+import java.util.List;
 
 /** What events do to a guest's {@link VolumeStatus}. */
 final class VolumeFold {
@@ -39,6 +40,7 @@ final class VolumeFold {
             case GuestEvent.VolumeSetAside done
             when !FoundBranch.isOfRestore(done.aside()) -> replaced(edit, done.node());
             case GuestEvent.LossAccepted _ -> edit.volumes = edit.volumes.withAccepted(null);
+            case GuestEvent.DataTakenOver _ -> edit.volumes = edit.volumes.withEarlierOn(List.of());
             case GuestEvent.NeverStarted never -> replaced(edit, never.node());
             // A person who asks for a start may have mended the volume.
             case GuestEvent.GuestRequested _
@@ -73,6 +75,13 @@ final class VolumeFold {
             }
         }
         return state;
+    }
+
+    /** The log forgets a removed guest, so any node may hold replicas under the name of a new one. */
+    static void added(ClusterState state, GuestEdit edit) {
+        if (state.hasRules(RulesVersion.V4) && state.settings() != null) {
+            edit.volumes = edit.volumes.withEarlierOn(state.settings().nodes());
+        }
     }
 
     /** The disk of that node is gone. */
@@ -112,7 +121,11 @@ final class VolumeFold {
             edit.replicas = Sorted.with(edit.replicas, edit.finalSnapshot.owner(), edit.finalSnapshot);
         }
         replaced(edit, runner.node());
-        edit.volumes = edit.volumes.withCrashed(false).withMirrorTried(false).withAccepted(null);
+        edit.volumes = edit.volumes
+                .withCrashed(false)
+                .withMirrorTried(false)
+                .withAccepted(null)
+                .withCopyOn(runner.node());
     }
 
     private static void promoting(GuestEdit edit, GuestEvent.PromoteReplica order) {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.health;
 
+import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
@@ -29,6 +30,8 @@ public final class BackupFindings {
         TARGET_FULL,
         /** For any other reason. */
         BACKUP_FAILED,
+        /** The newest backup lacks files. */
+        INCOMPLETE,
         DELETION_ALLOWED,
         LONG_NOT_PROVEN
     }
@@ -60,6 +63,7 @@ public final class BackupFindings {
             case LATE -> backups.late();
             case TARGET_UNREACHABLE, TARGET_FULL -> problem == ofFailure(backups.failure());
             case BACKUP_FAILED -> problem == ofFailure(backups.failure()) || times != null && times.rests(now);
+            case INCOMPLETE -> backups.newest().filter(Backup::isIncomplete).isPresent();
             case DELETION_ALLOWED ->
                 backups.target() != null && !backups.target().refusesDeletion();
             case LONG_NOT_PROVEN ->
@@ -125,6 +129,12 @@ public final class BackupFindings {
                                 name,
                                 "was not backed up by " + failure.node() + ": " + failure.reason(),
                                 check + again);
+            case INCOMPLETE ->
+                warning(
+                        name,
+                        "has an incomplete backup: "
+                                + backups.newest().orElseThrow().leftOut(),
+                        "let the node read these files, or remove them" + again);
             case DELETION_ALLOWED ->
                 warning(
                         name,

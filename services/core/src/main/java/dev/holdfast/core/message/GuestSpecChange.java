@@ -10,10 +10,16 @@ import java.time.Instant;
  * @param at the writer's wall clock, for people
  * @param earlier what a removed guest of that name left, for the new one to go on with; null to begin with an empty volume.
  *     It says nothing about a guest that is there
+ * @param fresh whether the replicas of a new guest may replace those of the removed one; otherwise those are kept as branches
  */
 public record GuestSpecChange(
-        String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier)
+        String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh)
         implements Message {
+
+    /** One that gives up nothing of a removed guest. */
+    public GuestSpecChange(String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier) {
+        this(commandId, who, why, at, spec, earlier, false);
+    }
 
     /** One that begins with an empty volume, or is there already. */
     public GuestSpecChange(String commandId, String who, String why, Instant at, GuestSpec spec) {

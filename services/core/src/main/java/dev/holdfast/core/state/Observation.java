@@ -202,6 +202,7 @@ public final class Observation {
         }
         GuestEdit edit = guest.edit();
         edit.replicas = Sorted.with(guest.replicas(), report.node(), report.snapshot());
+        edit.volumes = guest.volumes().withCopyOn(report.node());
         NodeState owner = state.node(report.snapshot().owner());
         if (runs(guest, owner.name(), report.snapshot().ownerIncarnation(), report.snapshot().epoch())) {
             edit.replication = guest.replication().after(report, owner.sentAt());

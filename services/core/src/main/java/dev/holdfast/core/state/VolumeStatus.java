@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.Snapshot;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,14 +12,16 @@ import java.util.Map;
  * @param crashed whether its last run ended without an orderly stop, so that nobody knows which blocks it wrote
  * @param mirrorTried whether its mirror was to be promoted since its last run
  * @param accepted the replica that was ordered on a person's word, which then covers no older one; null for none
+ * @param earlierOn nodes that have no copy of it yet, and may still hold replicas of a removed guest of its name
  */
 public record VolumeStatus(
-        Map<String, String> damaged, PreviousCopy previous, boolean crashed, boolean mirrorTried, Snapshot accepted) {
+        Map<String, String> damaged, PreviousCopy previous, boolean crashed, boolean mirrorTried, Snapshot accepted, List<String> earlierOn) {
 
-    public static final VolumeStatus NONE = new VolumeStatus(Map.of(), null, false, false, null);
+    public static final VolumeStatus NONE = new VolumeStatus(Map.of(), null, false, false, null, List.of());
 
     public VolumeStatus {
         damaged = Sorted.map(damaged);
+        earlierOn = List.copyOf(earlierOn);
     }
 
     /** @param reason null if the volume there is sound, or gone */
@@ -28,22 +31,32 @@ public record VolumeStatus(
                 previous,
                 crashed,
                 mirrorTried,
-                accepted);
+                accepted, earlierOn);
     }
 
     public VolumeStatus withPrevious(PreviousCopy copy) {
-        return new VolumeStatus(damaged, copy, crashed, mirrorTried, accepted);
+        return new VolumeStatus(damaged, copy, crashed, mirrorTried, accepted, earlierOn);
     }
 
     public VolumeStatus withCrashed(boolean hasCrashed) {
-        return new VolumeStatus(damaged, previous, hasCrashed, mirrorTried, accepted);
+        return new VolumeStatus(damaged, previous, hasCrashed, mirrorTried, accepted, earlierOn);
     }
 
     public VolumeStatus withMirrorTried(boolean wasTried) {
-        return new VolumeStatus(damaged, previous, crashed, wasTried, accepted);
+        return new VolumeStatus(damaged, previous, crashed, wasTried, accepted, earlierOn);
     }
 
     public VolumeStatus withAccepted(Snapshot replica) {
-        return new VolumeStatus(damaged, previous, crashed, mirrorTried, replica);
+        return new VolumeStatus(damaged, previous, crashed, mirrorTried, replica, earlierOn);
+    }
+
+    public VolumeStatus withEarlierOn(List<String> nodes) {
+        return new VolumeStatus(damaged, previous, crashed, mirrorTried, accepted, nodes);
+    }
+
+    /** That node has taken in the guest's own data, and so has dealt with what it held before. */
+    public VolumeStatus withCopyOn(String node) {
+        return withEarlierOn(
+                earlierOn.stream().filter(other -> !other.equals(node)).toList());
     }
 }

@@ -8,6 +8,9 @@ import dev.holdfast.core.message.Snapshot;
  */
 public record Ancestor(long epoch, long sequence) {
 
+    /** Of a volume that was made from no snapshot that a target may hold, as one that was restored or imported. */
+    public static final Ancestor NONE = new Ancestor(0, 0);
+
     /** Of a guest that begins with an empty volume: nothing earlier is missed. */
     public static Ancestor ofNewVolume(long epoch) {
         return new Ancestor(epoch, 0);

@@ -33,6 +33,11 @@ public final class FoundBranch {
         return "older-disk";
     }
 
+    /** Of what restored data has replaced. */
+    public static String ofRestore() {
+        return "before-restore";
+    }
+
     public static boolean isOne(String aside) {
         return NAME.matcher(aside).matches();
     }

@@ -28,6 +28,7 @@ import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
+import dev.holdfast.replication.RunAncestors;
 import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
@@ -93,8 +94,9 @@ public final class Volumes implements Follower.Service {
         Producer<byte[], byte[]> reports = clients.reports("replica-reports");
         Owner owner = new Owner(facts.node(), incarnation);
         RoutedSender sender = new RoutedSender(
-                facts.node(), incarnation, storage.driver(), routes::to, routes.connectLimit(), routes.stallLimit(),
-                bandwidth, this::incarnation);
+                facts.node(), incarnation, storage.driver(),
+                new RunAncestors(storage.driver(), facts.machine().resolve("ancestors"), log::guest), routes::to,
+                routes.connectLimit(), routes.stallLimit(), bandwidth, this::incarnation);
         TopicWriter<ReplicaReport> writer = new TopicWriter<>(
                 TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));

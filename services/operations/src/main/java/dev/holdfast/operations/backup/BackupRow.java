@@ -16,15 +16,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A line of {@code backup list}.
  *
  * @param entry null if the log does not know it, or was not asked
  * @param keep null if it is not known
+ * @param incomplete whether it lacks files of its volume
  */
 public record BackupRow(
-        String guest, String target, String id, Instant dataAt, Instant at, Entry entry, BackupKeep keep, Known known) {
+        String guest,
+        String target,
+        String id,
+        Instant dataAt,
+        Instant at,
+        Entry entry,
+        BackupKeep keep,
+        Known known,
+        boolean incomplete) {
 
     /** Who knows of a backup. */
     public enum Known {
@@ -44,11 +54,20 @@ public record BackupRow(
     public static BackupRow of(Entry entry, BackupKeep keep, Known known) {
         Backup backup = entry.backup();
         return new BackupRow(
-                entry.guest(), backup.target(), backup.id(), backup.dataAt(), backup.at(), entry, keep, known);
+                entry.guest(),
+                backup.target(),
+                backup.id(),
+                backup.dataAt(),
+                backup.at(),
+                entry,
+                keep,
+                known,
+                backup.isIncomplete());
     }
 
     public static BackupRow of(String guest, String target, Archive.Listed listed, Known known) {
-        return new BackupRow(guest, target, listed.id(), listed.dataAt(), listed.at(), null, null, known);
+        return new BackupRow(
+                guest, target, listed.id(), listed.dataAt(), listed.at(), null, null, known, listed.incomplete());
     }
 
     /** What the log and a target know of one guest there. */
@@ -80,7 +99,16 @@ public record BackupRow(
                         "PROVEN",
                         row -> row.fromLog(entry ->
                                 entry.verdict().map(proof -> proven(proof, now)).orElse("no")))
-                .column("NOTE", row -> row.known().note);
+                .column("NOTE", BackupRow::note);
+    }
+
+    private String note() {
+        return Stream.of(
+                        incomplete ? "INCOMPLETE" : "",
+                        entry != null && entry.removal() != null ? "of a removed guest" : "",
+                        known.note)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     private static String proven(Proof proof, Instant now) {
@@ -96,9 +124,11 @@ public record BackupRow(
             case BOTH -> BackupFields.listed(entry, keep, true);
             case LOG_ALONE -> BackupFields.listed(entry, keep, null);
             case GONE -> BackupFields.listed(entry, keep, false);
-            case STRANGE -> BackupFields.unknown(guest, target, id, dataAt, at);
+            case STRANGE -> BackupFields.unknown(guest, target, id, dataAt, at).and("incomplete", incomplete);
             case TARGET_ALONE ->
-                BackupFields.unknown(guest, target, id, dataAt, at).and("onLog", null);
+                BackupFields.unknown(guest, target, id, dataAt, at)
+                        .and("onLog", null)
+                        .and("incomplete", incomplete);
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.Needs;
@@ -34,10 +35,10 @@ public final class FailoverWarning {
     private FailoverWarning() {}
 
     /** Declares the guest, and warns of what that has changed. */
-    static Operator.Answer declare(OperationContext context, GuestSpec spec, EarlierData earlier) {
+    static Operator.Answer declare(OperationContext context, GuestSpec spec, EarlierData earlier, boolean fresh) {
         StateReader reader = new StateReader(context.access());
         ClusterState before = reader.stateOrEmpty();
-        Operator.Answer answer = context.operator().declare(spec, earlier);
+        Operator.Answer answer = context.operator().declare(spec, earlier, fresh && before.hasRules(RulesVersion.V4));
         Consumer<String> warn = sentence -> context.say("warning: " + PlainText.line(sentence));
         try {
             if (answer.accepted()) {

@@ -49,6 +49,8 @@ public final class FirstStart {
         }
         if (!state.guests().containsKey(guest)) {
             requireFound(state, guest, guest);
+            RemovedGuest.find(context, guest, state)
+                    .ifPresent(removed -> removed.warnings("the new data").forEach(warning -> context.say("warning: " + warning)));
         }
         return isDeclared(guest, state.guests());
     }

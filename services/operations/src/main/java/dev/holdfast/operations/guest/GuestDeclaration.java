@@ -79,7 +79,12 @@ public record GuestDeclaration(OperationContext context) {
                 FixedHardware.of(context, spec, earlier.map(LeftData.Left::spec).orElse(null), state);
         String first = spec.nodes().allowed().stream().findFirst().orElse(null);
         sayLimits(spec, left.map(EarlierData::node).orElse(first), fresh);
-        Operator.Answer answer = FailoverWarning.declare(context, fixed, left.orElse(null));
+        if (fresh || isImported) {
+            RemovedGuest.find(context, spec.name(), state).stream()
+                    .flatMap(removed -> (fresh ? removed.inTheWay() : removed.warnings("the imported data")).stream())
+                    .forEach(warning -> context.say("warning: " + warning));
+        }
+        Operator.Answer answer = FailoverWarning.declare(context, fixed, left.orElse(null), fresh);
         if (left.isEmpty() || !answer.accepted()) {
             return answer;
         }

@@ -2,6 +2,7 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.operations.OperationContext;
@@ -36,8 +37,7 @@ public record GuestSnapshots(OperationContext context, String guest) {
         StateReader states = new StateReader(context.access());
         Supplier<NamedSnapshot> named = () -> KnownGuest.named(states.state().guests(), guest)
                 .snapshot(name)
-                .orElseThrow(() ->
-                        Failure.failed("snapshot " + name + " was not taken. For the reason, run './holdfast events'"));
+                .orElseThrow(() -> notTaken(name, states.state()));
         Waiting.until(() -> states.state().answered().contains(answer.id()), context.patience(), LOOK);
         Duration waited = Duration.ZERO;
         while (!Waiting.until(() -> named.get().isTaken(), SAY_EVERY, LOOK)) {
@@ -62,6 +62,14 @@ public record GuestSnapshots(OperationContext context, String guest) {
                         guest,
                         String.join(", ", named.get().nodes()),
                         lacking.isEmpty() ? "" : ", and not yet on " + String.join(", ", lacking)));
+    }
+
+    private Failure notTaken(String name, ClusterState state) {
+        String problem = KnownGuest.named(state.guests(), guest).replication().problem();
+        return Failure.failed("snapshot " + name + " was not taken"
+                + (problem != null && problem.startsWith(ReplicaReport.SnapshotTaken.NOT_COPIED)
+                        ? ", because it would be incomplete: " + problem
+                        : ". For the reason, run './holdfast events'"));
     }
 
     private List<String> lacking(ClusterState state, NamedSnapshot named) {

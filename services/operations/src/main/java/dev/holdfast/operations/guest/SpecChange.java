@@ -36,7 +36,7 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
         boolean isOnZfs = context.config().dataset().isPresent();
         requireStorage(known.spec(), changed, isOnZfs ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
-        Operator.Answer answer = FailoverWarning.declare(context, changed, null);
+        Operator.Answer answer = FailoverWarning.declare(context, changed, null, false);
         if (answer.accepted()) {
             warnOfAccount();
             resized().forEach(disk -> context.say(growth(disk, new StateReader(context.access()), context.patience())));

@@ -171,18 +171,19 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
      *     older release and would leave out a part of it, such as the account that it runs as
      */
     public Answer declare(GuestSpec spec) {
-        return declare(spec, null);
+        return declare(spec, null, false);
     }
 
     /**
      * As {@link #declare(GuestSpec)}.
      *
      * @param earlier what a removed guest of that name left, for the new one to go on with; null to begin with an empty volume
+     * @param fresh whether the replicas of a new guest may replace those of the removed one; needs rules 4
      */
-    public Answer declare(GuestSpec spec, EarlierData earlier) {
+    public Answer declare(GuestSpec spec, EarlierData earlier, boolean fresh) {
         String id = UUID.randomUUID().toString();
         GuestSpecChange declared =
-                new GuestSpecChange(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier);
+                new GuestSpecChange(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh);
         try (Timeline events = Timeline.fromNow(access)) {
             boolean isPlain = canDeclare(spec);
             if (isPlain && !isCarried(declared)) {

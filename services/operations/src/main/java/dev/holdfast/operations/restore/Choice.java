@@ -38,13 +38,48 @@ public record Choice(String id, boolean knownToLog, List<String> notes) {
     public record Known(String id, Instant at, boolean proofFailed) {}
 
     /**
-     * Chooses one.
+     * Chooses one. An incomplete backup is taken only by its id, or if there is no other.
      *
      * @param listed what the target has, oldest first
      * @param known what the log knows, oldest first; null if no log has ever known the guest
      * @throws Failure if there is none to take
      */
     public static Choice of(String guest, Wish wish, List<Archive.Listed> listed, List<Known> known) {
+        Set<String> incomplete = listed.stream()
+                .filter(Archive.Listed::incomplete)
+                .map(Archive.Listed::id)
+                .collect(Collectors.toSet());
+        Choice first = among(guest, wish, listed, known);
+        if (!incomplete.contains(first.id())) {
+            return first;
+        }
+        List<Archive.Listed> complete =
+                listed.stream().filter(each -> !each.incomplete()).toList();
+        List<Known> usable = known == null
+                ? null
+                : known.stream().filter(each -> !incomplete.contains(each.id())).toList();
+        if (wish.id() != null || !hasOne(wish, complete, usable)) {
+            return first.noting("This backup is INCOMPLETE: it lacks files that the node could not copy.");
+        }
+        return among(guest, wish, complete, usable)
+                .noting("Newer backups were passed over because they are incomplete. To take the newest, give --backup "
+                        + Backup.shortId(first.id()) + ".");
+    }
+
+    private static boolean hasOne(Wish wish, List<Archive.Listed> listed, List<Known> known) {
+        Set<String> there = listed.stream().map(Archive.Listed::id).collect(Collectors.toSet());
+        return known == null
+                ? listed.stream().anyMatch(each -> wish.allows(each.at()))
+                : known.stream()
+                        .anyMatch(each -> wish.allows(each.at()) && !each.proofFailed() && there.contains(each.id()));
+    }
+
+    private Choice noting(String note) {
+        return new Choice(
+                id, knownToLog, Stream.concat(notes.stream(), Stream.of(note)).toList());
+    }
+
+    private static Choice among(String guest, Wish wish, List<Archive.Listed> listed, List<Known> known) {
         if (listed.isEmpty()) {
             throw Failure.failed("the target has no backup of " + guest);
         }

@@ -101,8 +101,8 @@ public record ClusterRestore(
     private RestoreSite site(String guest, String named) {
         finder.readLog(context.access(), guest);
         TargetNode here = TargetNode.find(context.data(), named);
-        RestoreCluster cluster =
-                new LoggedCluster(new StateReader(context.access()), context.operator(), new FirstStart(context, here));
+        RestoreCluster cluster = new LoggedCluster(
+                context, new StateReader(context.access()), context.operator(), new FirstStart(context, here));
         return new RestoreSite(
                 cluster, context.config(), here, context.progress(), BackupFiles.fetcher(context.progress()));
     }

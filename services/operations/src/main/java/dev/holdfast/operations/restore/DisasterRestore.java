@@ -101,7 +101,10 @@ public final class DisasterRestore {
                                     .formatted(backup.guest(), String.join(", ", missing))
                             + "run this command again");
         }
-        return new Plan(backup, fitted.spec(), fitted.notes());
+        return new Plan(
+                backup,
+                fitted.spec(),
+                there == null ? site.withWhatIsLeft(saved.name(), fitted.notes()) : fitted.notes());
     }
 
     private GuestSpec backedUpHere(GuestSpec spec) {

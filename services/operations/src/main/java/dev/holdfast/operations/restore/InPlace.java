@@ -272,7 +272,8 @@ public final class InPlace {
         if (guest.lastWriter() == null
                 || !guest.liveCopies().contains(guest.lastWriter().node())) {
             throw Failure.failed(
-                    ("%1$s has no live volume to replace. Start it first, or remove it with './holdfast guest remove %1$s' "
+                    ("%1$s has no live volume to replace. Its replicas may be newer than any backup: to use them, start it, if "
+                                    + "need be with './holdfast guest accept-loss %1$s'. Or remove it with './holdfast guest remove %1$s' "
                                     + "and restore it without --replace")
                             .formatted(name));
         }

@@ -3,12 +3,16 @@ package dev.holdfast.operations.restore;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.FirstStart;
+import dev.holdfast.operations.guest.RemovedGuest;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.StateReader;
+import java.util.Optional;
 
 /** A cluster that is reached through its log. */
-record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStart) implements RestoreCluster {
+record LoggedCluster(OperationContext context, StateReader reader, Operator operator, FirstStart firstStart)
+        implements RestoreCluster {
 
     @Override
     public ClusterState state() {
@@ -37,5 +41,10 @@ record LoggedCluster(StateReader reader, Operator operator, FirstStart firstStar
     @Override
     public void startFirst(GuestSpec spec) {
         firstStart.run(spec);
+    }
+
+    @Override
+    public Optional<RemovedGuest> removed(String name) {
+        return RemovedGuest.find(context, name, state());
     }
 }

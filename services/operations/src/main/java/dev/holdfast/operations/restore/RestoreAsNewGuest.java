@@ -41,6 +41,7 @@ public final class RestoreAsNewGuest {
                         .named(name, address),
                 assignments);
         site.requireFree(name, name, state);
+        List<String> notes = site.withWhatIsLeft(name, copy.notes());
         if (check) {
             return new RestoreResult(
                     RestoreResult.Result.PLANNED,
@@ -49,7 +50,7 @@ public final class RestoreAsNewGuest {
                     node,
                     "%s would be added on %s, stopped, at %s. Nothing was changed."
                             .formatted(name, node, place(copy.spec())),
-                    copy.notes());
+                    notes);
         }
         try (Staging staging = new Staging(site.node(), name)) {
             staging.stage(
@@ -62,7 +63,7 @@ public final class RestoreAsNewGuest {
             }
             site.cluster().declare(AdaptedSpec.tied(copy.spec(), List.of(node), List.of()));
         }
-        return added(backup, copy.spec(), copy.notes());
+        return added(backup, copy.spec(), notes);
     }
 
     /** The answer to the last step may have been lost. */

@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.RemovedGuest;
 import dev.holdfast.view.Failure;
 import java.util.Optional;
 
@@ -27,6 +28,9 @@ public interface RestoreCluster {
 
     /** Adds a guest, waits until it has started on the node that has its data, and then allows its other nodes. */
     void startFirst(GuestSpec spec);
+
+    /** The last guest of that name, if it was removed and has left data. */
+    Optional<RemovedGuest> removed(String name);
 
     default Optional<GuestState> guest(String name) {
         return Optional.ofNullable(state().guests().get(name));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The node of this machine onto which guests are restored, and its cluster. */
 public record RestoreSite(
@@ -50,6 +51,13 @@ public record RestoreSite(
                                     + "that guest again and use --replace")
                             .formatted(node.name(), guest, node.live(storageName)));
         }
+    }
+
+    /** Those notes for a new guest, and what a removed guest of its name has left. */
+    List<String> withWhatIsLeft(String guest, List<String> notes) {
+        Stream<String> left =
+                cluster.removed(guest).stream().flatMap(removed -> removed.warnings("this backup").stream());
+        return Stream.concat(notes.stream(), left).toList();
     }
 
     /** The specification with what a person has set, as far as it fits this cluster. */

@@ -62,6 +62,23 @@ class ChoiceTest {
                 .hasMessageContaining("Its oldest is from");
     }
 
+    @Test
+    void anIncompleteBackupIsTakenOnlyByItsIdOrIfThereIsNoOther() {
+        Archive.Listed incomplete = new Archive.Listed("a2", at(2), at(2), true);
+        List<Archive.Listed> both = List.of(listed("a1", 1), incomplete);
+
+        for (Choice choice : List.of(Choice.of("shop", DEFAULT, both, KNOWN), Choice.of("shop", DEFAULT, both, null))) {
+            assertThat(choice.id()).isEqualTo("a1");
+            assertThat(choice.notes().getLast()).contains("incomplete", "--backup a2");
+        }
+        for (Choice choice : List.of(
+                Choice.of("shop", new Choice.Wish("a2", null), both, KNOWN),
+                Choice.of("shop", DEFAULT, List.of(incomplete), KNOWN))) {
+            assertThat(choice.id()).isEqualTo("a2");
+            assertThat(choice.notes().getLast()).contains("INCOMPLETE");
+        }
+    }
+
     private static Archive.Listed listed(String id, int second) {
         return new Archive.Listed(id, at(second), at(second));
     }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.operations.guest.RemovedGuest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +126,23 @@ class DisasterRestoreTest {
         assertThat(failed).containsExactly("lab");
         assertThat(cluster.said.toString()).contains("lab reads passwords from " + folder + "/none", "lab FAILED");
         assertThat(cluster.state().guests()).containsOnlyKeys("shop");
+    }
+
+    @Test
+    void theNewerReplicasOfARemovedGuestAndItsVolumeAreNamed() throws Exception {
+        Incarnation life = new Incarnation(1, 1);
+        Snapshot newest = new Snapshot("s", 4, 9, Duration.ZERO, "c", life);
+        EarlierData left = new EarlierData("c", life, 4, null, List.of("c"), Map.of("a", newest, "b", newest), null);
+        cluster.removed.put("shop", new RemovedGuest("shop", left, true));
+
+        comebacks(true, Map.of("shop", SHOP)).one("shop", NEWEST, true);
+
+        assertThat(cluster.said.toString())
+                .contains(
+                        "left replicas on a, b",
+                        "newer than this backup",
+                        "kept as branches",
+                        "move the volume away on c");
     }
 
     @Test

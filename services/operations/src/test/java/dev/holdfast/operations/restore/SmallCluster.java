@@ -22,6 +22,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.volume.VolumeReplacement;
+import dev.holdfast.operations.guest.RemovedGuest;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,7 @@ public final class SmallCluster implements RestoreCluster {
     /** Runs before and after each change that a command asks for. */
     Runnable atChange = () -> {};
 
+    final Map<String, RemovedGuest> removed = new HashMap<>();
     int fetches;
 
     boolean hasOlderSchemas;
@@ -230,5 +233,10 @@ public final class SmallCluster implements RestoreCluster {
     public void startFirst(GuestSpec spec) {
         declare(AdaptedSpec.tied(spec, List.of("a"), List.of()));
         declare(spec);
+    }
+
+    @Override
+    public Optional<RemovedGuest> removed(String name) {
+        return Optional.ofNullable(removed.get(name));
     }
 }

@@ -37,6 +37,8 @@ final class Retention {
         Set<String> kept = new HashSet<>(alsoKeep);
         kept.add(volume.standby);
         List<StoredSnapshot> all = volume.store.all();
+        // Rule R12: a newer snapshot that lacks files does not replace this one.
+        all.reversed().stream().filter(each -> each.leftOut() == null).findFirst().ifPresent(complete -> kept.add(complete.id()));
         List<String> deleted = new ArrayList<>();
         for (StoredSnapshot old : all.subList(0, Math.max(0, all.size() - keep))) {
             if (!kept.contains(old.id()) && deleteUnlessNeeded(old.id())) {

@@ -274,6 +274,10 @@ final class SnapshotWork {
         steps.reached(Steps.Step.GUEST_RESUMED);
         List<Entry> entries = capture.entries(form, reference);
         entries.addAll(images.complete(disks));
+        String leftOut = capture.tree().leftOut().summary();
+        if (leftOut != null && form == Form.COMPLETE) {
+            entries.set(0, Manifest.incomplete((Entry.Directory) entries.getFirst(), leftOut));
+        }
         EntryRules.check(form, entries);
         Manifest manifest = manifest(takenAt, entries);
         Path complete = Durable.createDirectory(work.resolve("complete"));
@@ -282,9 +286,7 @@ final class SnapshotWork {
         images.stored(manifest.snapshot());
         long changed = new MissingBlocks(base, manifest).bytes() + ImageDelta.size(deltas.apply(manifest)).dataBytes();
         known = Known.unchanged(stillQuiet(capture.tree()));
-        return new Taken(
-                manifest.summary(), paused, OptionalLong.of(changed),
-                capture.tree().leftOut().summary());
+        return new Taken(manifest.summary(), paused, OptionalLong.of(changed), leftOut);
     }
 
     private Capture capture(Workers workers) throws IOException {

@@ -1,11 +1,14 @@
 package dev.holdfast.storage.manifest;
 
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.volume.StoredSnapshot;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,8 +22,24 @@ import java.util.stream.Collectors;
  */
 public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> entries) {
 
+    /** An extended attribute of the volume itself. No release reads such a name from a file or gives it to one, so all can carry it. */
+    private static final String LEFT_OUT = "holdfast.left-out";
+
     public Manifest {
         entries = List.copyOf(entries);
+    }
+
+    /** The entry of the volume itself, for a snapshot that lacks what that sentence names. {@link Form#PLAIN} does not keep it. */
+    public static Entry incomplete(Entry.Directory top, String leftOut) {
+        Attributes plain = top.attributes();
+        Map<String, String> extended = new TreeMap<>(plain.extended());
+        extended.put(LEFT_OUT, Names.of(leftOut.getBytes(StandardCharsets.UTF_8)));
+        return new Entry.Directory(top.path(), new Attributes(plain.mode(), plain.user(), plain.group(), plain.mtime(), extended));
+    }
+
+    private String leftOut() {
+        String bytes = entries.getFirst() instanceof Entry.Directory top ? top.attributes().extended().get(LEFT_OUT) : null;
+        return bytes == null ? null : new String(Names.bytes(bytes), StandardCharsets.UTF_8);
     }
 
     public List<RegularFile> files() {
@@ -46,7 +65,8 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
     public StoredSnapshot summary() {
         List<RegularFile> files = files();
         return new StoredSnapshot(
-                snapshot, treeBytes() + images().stream().mapToLong(Entry.Image::dataBytes).sum(), OptionalInt.of(files.size() + images().size()));
+                snapshot, treeBytes() + images().stream().mapToLong(Entry.Image::dataBytes).sum(), OptionalInt.of(files.size() + images().size()),
+                leftOut());
     }
 
     /** What takes room: sizes, without holes and images. */

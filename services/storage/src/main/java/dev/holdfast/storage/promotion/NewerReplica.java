@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What a target holds of a guest may be newer than the volume with which its owner began: the owner's disk went back, or
- * this node was away when an older copy was promoted. The owner's snapshots would soon take its place. So it becomes a
- * branch first, which goes only by a person's word or the guest's own policy.
+ * What a target holds of a guest may be newer than the volume with which its owner began: the owner's disk went back,
+ * this node was away when an older copy was promoted, or the guest was removed and then restored. The owner's snapshots would
+ * soon take its place. So it becomes a branch first, which goes only by a person's word or the guest's own policy.
  */
 public final class NewerReplica {
 
@@ -36,7 +36,7 @@ public final class NewerReplica {
      * Keeps it, once for each epoch of an owner. Can be run again after a cut at any step.
      *
      * @param theirs ids of snapshots that the owner has
-     * @param ancestor what the owner's volume goes back to; empty if it does not know, and then nothing is judged
+     * @param ancestor what the owner's volume goes back to; empty if its release does not say, and then nothing is judged
      * @return what was kept now; empty if nothing is newer here, or it was kept before
      * @throws IOException if it cannot be kept: then nothing may take its place
      */
@@ -63,15 +63,55 @@ public final class NewerReplica {
             return Optional.empty();
         }
         StoredSnapshot newest = replicas.getLast();
-        // Told from a real promotion by its epoch, which is always greater than that of the snapshot.
-        LiveOrigin origin = new LiveOrigin(
-                newest.snapshot().epoch(), newest.snapshot().ownerIncarnation(), newest.id());
-        if (driver.hasLive(guest) && !driver.origin(guest).equals(Optional.of(origin))) {
+        if (driver.hasLive(guest) && !isHalfKept(guest, newest)) {
+            if (ancestor.equals(Optional.of(Ancestor.NONE)) && hasGoneOnFrom(guest, newest)) {
+                // The volume of a removed guest. Nothing deletes it: a promotion here sets it aside.
+                return Optional.empty();
+            }
             throw new IOException("its replica here is newer than what epoch " + epoch + " began with, and cannot be kept "
-                    + "as a branch before the superseded volume is set aside");
+                    + "as a branch before the superseded volume is set aside. If that volume is of a removed guest, move "
+                    + driver.livePath(guest) + " away");
         }
-        driver.promote(guest, origin);
-        return Optional.of(driver.setAside(
-                guest, name, new Divergence(Optional.of(newest.snapshot().takenAt()), newest.bytes(), false)));
+        return Optional.of(branch(guest, newest, name));
+    }
+
+    /**
+     * Before restored or imported data becomes the live volume here: keeps the newest snapshot as a branch, unless there is a live
+     * volume with files. Can be run again after a cut at any step.
+     */
+    public void keepBeforeRestore(String guest) throws IOException {
+        StoredSnapshot newest = driver.newest(guest).filter(found -> found.files().orElse(1) > 0).orElse(null);
+        if (newest == null || isKept(guest, newest)) {
+            return;
+        }
+        // An empty dataset may hold block devices, but an empty folder holds nothing.
+        if (!driver.hasLive(guest) || isHalfKept(guest, newest) || !driver.isAtomic() && driver.livePath(guest).toFile().delete()) {
+            branch(guest, newest, FoundBranch.ofRestore());
+        }
+    }
+
+    private boolean isKept(String guest, StoredSnapshot snapshot) throws IOException {
+        return driver.asides(guest).stream()
+                .anyMatch(aside -> FoundBranch.isOfRestore(aside.name()) && aside.since().equals(Optional.of(snapshot.snapshot().takenAt())));
+    }
+
+    /** Whether the live volume here holds all that the replica does. */
+    private boolean hasGoneOnFrom(String guest, StoredSnapshot replica) throws IOException {
+        return driver.origin(guest).filter(origin -> origin.snapshot().equals(replica.id())).isPresent()
+                || driver.snapshots(guest).stream().anyMatch(own -> own.snapshot().isAtLeast(replica.snapshot()));
+    }
+
+    private boolean isHalfKept(String guest, StoredSnapshot snapshot) throws IOException {
+        return driver.origin(guest).equals(Optional.of(originOf(snapshot)));
+    }
+
+    private Aside branch(String guest, StoredSnapshot snapshot, String name) throws IOException {
+        driver.promote(guest, originOf(snapshot));
+        return driver.setAside(guest, name, new Divergence(Optional.of(snapshot.snapshot().takenAt()), snapshot.bytes(), false));
+    }
+
+    /** Told from a real promotion by its epoch, which is always greater than that of the snapshot. */
+    private static LiveOrigin originOf(StoredSnapshot snapshot) {
+        return new LiveOrigin(snapshot.snapshot().epoch(), snapshot.snapshot().ownerIncarnation(), snapshot.id());
     }
 }

@@ -159,6 +159,8 @@ class CompleteCopyTest {
         target.receiveWhole(owner.stream(Optional.empty(), taken.snapshot().id()));
         target.promote(2);
         assertThat(taken.leftOut()).isEqualTo("not copied: 'closed' (Permission denied)");
+        assertThat(target.driver.replicas(Store.GUEST).getLast().leftOut()).isEqualTo(taken.leftOut());
+        assertThat(target.snapshot(2, 1).leftOut()).as("the mark is not given to the promoted volume").isNull();
         assertThat(target.live()).isDirectoryContaining("glob:**open").isDirectoryNotContaining("glob:**closed");
     }
 

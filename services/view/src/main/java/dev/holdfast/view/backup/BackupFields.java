@@ -15,7 +15,9 @@ public final class BackupFields {
     private BackupFields() {}
 
     public static Fields of(String guest, Backup backup) {
-        return facts(guest, backup).and("remarks", Passwords.masked(backup.remarks()));
+        return facts(guest, backup)
+                .and("remarks", Passwords.masked(backup.remarks()))
+                .and("leftOut", backup.isIncomplete() ? Passwords.masked(backup.leftOut()) : null);
     }
 
     /** A receipt. */
@@ -62,6 +64,14 @@ public final class BackupFields {
                 .and("onLog", true)
                 .and("atTarget", atTarget)
                 .and("keep", keep == null ? null : keep(keep))
+                .and(
+                        "removedBy",
+                        entry.removal() == null ? null : entry.removal().decision())
+                .and(
+                        "removedKeep",
+                        entry.removal() == null || entry.removal().keep() == null
+                                ? null
+                                : keep(entry.removal().keep()))
                 .and("verdict", verdict == null ? null : verdict.verdict())
                 .and("provenAt", verdict != null && verdict.verdict() == Proof.Verdict.PROVEN ? verdict.at() : null)
                 .and(
@@ -100,6 +110,7 @@ public final class BackupFields {
                 .and("addedBytes", backup.added())
                 .and("first", backup.first())
                 .and("tookMs", backup.took())
-                .and("engine", backup.engine());
+                .and("engine", backup.engine())
+                .and("incomplete", backup.isIncomplete());
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.state.Aliases;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -98,11 +100,19 @@ public final class BackupLedger {
     public record Filed<T>(String guest, long decision, Instant at, T what) {}
 
     /**
+     * The end of a guest whose data no later guest of its name has taken over.
+     *
+     * @param keep the guest's last; null if it is not known
+     */
+    public record Removal(long decision, BackupKeep keep) {}
+
+    /**
      * A backup and its proofs, oldest first.
      *
-     * @param backup without its replica and remarks
+     * @param backup without its replica, its remarks and the names of what it lacks
      * @param requested whether a person asked for it
      * @param repository the storage name of the guest that it was made of
+     * @param removal of that guest; null while it exists
      */
     public record Entry(
             String guest,
@@ -110,7 +120,8 @@ public final class BackupLedger {
             Backup backup,
             boolean requested,
             List<Filed<Proof>> proofs,
-            String repository) {
+            String repository,
+            Removal removal) {
 
         /** The last proof that passed or failed. One that was not tried to its end says nothing. */
         public Optional<Proof> verdict() {
@@ -127,6 +138,7 @@ public final class BackupLedger {
         private final List<Filed<BackupFailure>> failures = new ArrayList<>();
         private final Set<String> requested = new HashSet<>();
         private final Map<Long, String> repositories = new HashMap<>();
+        private final NavigableMap<Long, Removal> removals = new TreeMap<>();
         private BackupPolicy policy;
         private Instant ended;
     }
@@ -235,7 +247,17 @@ public final class BackupLedger {
                 remember(decision);
                 given(guest, declaration.spec().backup(), at);
             }
-            case GuestEvent.GuestRemoved _ -> given(guest, null, at);
+            case GuestEvent.GuestRemoved _ -> {
+                given(guest, null, at);
+                known(guest)
+                        .removals
+                        .put(
+                                number,
+                                new Removal(
+                                        number,
+                                        policy(guest).map(BackupPolicy::keep).orElse(null)));
+            }
+            case GuestEvent.DataTakenOver _ -> known(guest).removals.pollLastEntry();
             default -> {}
         }
     }
@@ -298,7 +320,10 @@ public final class BackupLedger {
                         filed.what(),
                         known(guest).requested.contains(filed.what().id()),
                         proofs.getOrDefault(filed.what().id(), List.of()),
-                        known(guest).repositories.getOrDefault(filed.decision(), guest)))
+                        known(guest).repositories.getOrDefault(filed.decision(), guest),
+                        Optional.ofNullable(known(guest).removals.higherEntry(filed.decision()))
+                                .map(Map.Entry::getValue)
+                                .orElse(null)))
                 .toList();
     }
 
@@ -353,7 +378,8 @@ public final class BackupLedger {
                 backup.first(),
                 backup.took(),
                 name(backup.engine()),
-                "");
+                "",
+                backup.isIncomplete() ? "" : null);
     }
 
     private String name(String name) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.view.Failure;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -23,6 +25,8 @@ public final class BackupListFile {
 
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+
+    private static final Set<String> KEEPS = Set.of("keep", "removedKeep");
 
     private BackupListFile() {}
 
@@ -34,6 +38,7 @@ public final class BackupListFile {
      * @param keep the guest's; null if it is not known
      * @param verdict of its last proof that passed or failed; null for none
      * @param requested whether a person asked for it
+     * @param removal of its guest; null while that exists, and in the list of a release before 0.4
      */
     public record Line(
             String guest,
@@ -42,7 +47,24 @@ public final class BackupListFile {
             Instant at,
             BackupKeep keep,
             Proof.Verdict verdict,
-            boolean requested) {
+            boolean requested,
+            boolean incomplete,
+            BackupLedger.Removal removal) {
+
+        /** The same as the log gives it. */
+        public static Line of(BackupLedger.Entry entry, BackupKeep keep) {
+            Backup backup = entry.backup();
+            return new Line(
+                    entry.repository(),
+                    backup.target(),
+                    backup.id(),
+                    backup.at(),
+                    keep,
+                    entry.verdict().map(Proof::verdict).orElse(null),
+                    entry.requested(),
+                    backup.isIncomplete(),
+                    entry.removal());
+        }
 
         public boolean isProven() {
             return verdict == Proof.Verdict.PROVEN;
@@ -53,9 +75,11 @@ public final class BackupListFile {
      * Hands on each backup that the log knows, and no snapshot that only the target listed.
      *
      * @param name of the file, for errors
+     * @return whether it says which backups are of removed guests, which releases before 0.4 do not
      * @throws Failure if it is cut or is something else
      */
-    public static void read(InputStream in, String name, Consumer<Line> each) throws IOException {
+    public static boolean read(InputStream in, String name, Consumer<Line> each) throws IOException {
+        boolean namesRemovals = true;
         int line = 1;
         try (JsonParser json = FACTORY.createParser(in)) {
             while (json.nextToken() != null) {
@@ -66,8 +90,10 @@ public final class BackupListFile {
                 Map<String, String> values = values(json);
                 if (Boolean.parseBoolean(required(values, "onLog"))) {
                     each.accept(line(values));
+                    namesRemovals &= values.containsKey("removedBy");
                 }
             }
+            return namesRemovals;
         } catch (JsonProcessingException broken) {
             throw wrong(
                     name,
@@ -78,14 +104,14 @@ public final class BackupListFile {
         }
     }
 
-    /** The plain values of an object, with those of its {@code keep}. */
+    /** The plain values of an object, and those of its keeps, as {@code keep.dailyMs}. */
     private static Map<String, String> values(JsonParser json) throws IOException {
         Map<String, String> values = new HashMap<>();
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken token = json.nextToken();
-            if (token == JsonToken.START_OBJECT && field.equals("keep")) {
-                values.putAll(values(json));
+            if (token == JsonToken.START_OBJECT && KEEPS.contains(field)) {
+                values(json).forEach((inner, value) -> values.put(field + "." + inner, value));
             } else if (token.isScalarValue()) {
                 values.put(field, json.getValueAsString());
             } else {
@@ -100,21 +126,29 @@ public final class BackupListFile {
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException("id '" + id + "' must have 64 hex digits");
         }
-        BackupKeep keep = values.get("dailyMs") == null
-                ? null
-                : BackupKeep.builder()
-                        .set(BackupKeep::daily, millis(values, "dailyMs"))
-                        .set(BackupKeep::weekly, millis(values, "weeklyMs"))
-                        .set(BackupKeep::monthly, millis(values, "monthlyMs"))
-                        .build();
         return new Line(
                 values.getOrDefault("repository", required(values, "guest")),
                 required(values, "target"),
                 id,
                 Instant.parse(required(values, "at")),
-                keep,
+                keep(values, "keep."),
                 verdict(values.get("verdict")),
-                Boolean.parseBoolean(values.get("requested")));
+                Boolean.parseBoolean(values.get("requested")),
+                Boolean.parseBoolean(values.get("incomplete")),
+                values.get("removedBy") == null
+                        ? null
+                        : new BackupLedger.Removal(
+                                Long.parseLong(values.get("removedBy")), keep(values, "removedKeep.")));
+    }
+
+    private static BackupKeep keep(Map<String, String> values, String prefix) {
+        return values.get(prefix + "dailyMs") == null
+                ? null
+                : BackupKeep.builder()
+                        .set(BackupKeep::daily, millis(values, prefix + "dailyMs"))
+                        .set(BackupKeep::weekly, millis(values, prefix + "weeklyMs"))
+                        .set(BackupKeep::monthly, millis(values, prefix + "monthlyMs"))
+                        .build();
     }
 
     private static Proof.Verdict verdict(String text) {

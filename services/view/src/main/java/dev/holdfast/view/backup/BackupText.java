@@ -33,6 +33,11 @@ public final class BackupText {
                 + Size.of(backup.added()) + " and took " + Span.of(backup.took()) + " on node " + backup.node() + ".";
     }
 
+    public static String incomplete(String guest, Backup backup) {
+        return "Backup " + Backup.shortId(backup.id()) + " of " + guest + " at " + backup.target() + " is incomplete: "
+                + free(backup.leftOut()) + ". Let the node read these files, or remove them. Then ask again.";
+    }
+
     public static String failed(String guest, BackupFailure failure) {
         return "The backup of " + guest + " failed on node " + failure.node() + ": " + free(failure.reason());
     }

@@ -30,7 +30,8 @@ public record GuestBackups(
     public String summary() {
         String late = backups.late() ? " (late)" : "";
         return backups.newest()
-                .map(newest -> "backup " + BackupText.age(newest.dataAt(), now) + " old" + late + ", " + proof())
+                .map(newest -> "backup " + BackupText.age(newest.dataAt(), now) + " old" + late
+                        + (newest.isIncomplete() ? ", INCOMPLETE" : "") + ", " + proof())
                 .orElse("no backup yet" + late);
     }
 
@@ -58,7 +59,7 @@ public record GuestBackups(
 
     /** Whether it has a backup and a proof that passed, and nothing has failed or is late. */
     public boolean isSound() {
-        return backups.newest().isPresent()
+        return backups.newest().filter(newest -> !newest.isIncomplete()).isPresent()
                 && backups.proven() != null
                 && !hasFailedProof()
                 && !backups.late()

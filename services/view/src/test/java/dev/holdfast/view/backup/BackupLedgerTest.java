@@ -61,9 +61,9 @@ class BackupLedgerTest {
         assertThat(read(file.getBytes(UTF_16)))
                 .isEqualTo(read(("\uFEFF" + file).getBytes(UTF_8)))
                 .containsExactly(
-                        new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN, false),
-                        new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED, false),
-                        new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null, false));
+                        new Line("db", "vault", id(0), day(0), BackupKeep.DEFAULT, PROVEN, false, false, null),
+                        new Line("db", "vault", id(1), day(1), BackupKeep.DEFAULT, FAILED, false, false, null),
+                        new Line("db", "vault", id(2), day(2), BackupKeep.DEFAULT, null, false, false, null));
     }
 
     @Test

@@ -135,6 +135,7 @@ final class AlertWords {
             case TARGET_FULL -> "Guest " + name + " is not backed up: target " + target + " is full";
             case BACKUP_FAILED -> "The backup of guest " + name + " to target " + target + " fails";
             case DELETION_ALLOWED -> WARNING + "target " + target + " lets nodes delete the backups of guest " + name;
+            case INCOMPLETE -> "The newest backup of guest " + name + " lacks files";
             case LONG_NOT_PROVEN -> WARNING + "no backup of guest " + name + " could be proven for a day";
         };
     }

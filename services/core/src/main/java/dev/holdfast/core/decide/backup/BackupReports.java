@@ -122,7 +122,8 @@ final class BackupReports {
                 backup.first(),
                 backup.took(),
                 StoredText.of(backup.engine()),
-                text(backup.remarks()));
+                text(backup.remarks()),
+                backup.isIncomplete() ? text(backup.leftOut()) : null);
         turn.decide(
                 Rule.OWN_REPORT,
                 new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, made.target()));

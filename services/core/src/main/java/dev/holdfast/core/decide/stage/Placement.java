@@ -122,7 +122,7 @@ public final class Placement implements Stage {
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
             BackupRules.beforeDeclaring(turn, known, change.spec());
-            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, StorageNames.given(turn.state(), change.spec())));
+            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, StorageNames.given(turn.state(), change.spec()), change.fresh()));
             if (known == null) {
                 takeOverData(turn, change);
                 Runners.findAll(turn, name);

@@ -4,6 +4,7 @@ import static dev.holdfast.core.decide.BackedUpCluster.DAILY;
 import static dev.holdfast.core.decide.BackedUpCluster.DAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.decide.BackedUpCluster;
@@ -17,6 +18,7 @@ import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.BackupFindings.Problem;
+import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.RequestBackup;
 import dev.holdfast.core.message.OperatorCommand.RequestProof;
@@ -25,6 +27,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Replication;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class BackupRequestsTest {
@@ -47,6 +50,37 @@ class BackupRequestsTest {
         world.made();
         assertThat(cluster.last(BackupFiled.class).commandId()).isEqualTo(command);
         assertThat(world.backups().request()).isNull();
+    }
+
+    @Test
+    void anIncompleteBackupIsFiledAsSuchAndIsAFindingUntilOneIsComplete() {
+        cluster.ask(new RequestBackup("db"));
+        world.arrives(world.snapshotTaken(), "b");
+        BackupOrder order = world.order();
+        Backup backup = new Backup(
+                BackedUpCluster.idOf(order),
+                "vault",
+                "b",
+                order.replica(),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                1,
+                2,
+                3,
+                false,
+                Duration.ZERO,
+                "restic",
+                "",
+                "not copied: 'mail'");
+        cluster.report(new BackupReport.BackupMade("db", "b", order.incarnation(), order.number(), backup, null));
+
+        assertThat(cluster.last(BackupFiled.class).summary()).contains("incomplete", "'mail'");
+        assertThat(world.problems()).containsExactly(Problem.INCOMPLETE);
+
+        cluster.ask(new RequestBackup("db"));
+        world.arrives(world.snapshotTaken(), "b");
+        world.made();
+        assertThat(world.problems()).isEmpty();
     }
 
     @Test

@@ -6,11 +6,14 @@ import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand.RemoveGuest;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +92,31 @@ class RemovedGuestTest {
         cluster.declare(Guests.db());
 
         assertThat(cluster.last(GuestEvent.StartGuest.class).newVolume()).isTrue();
+    }
+
+    @Test
+    void eachNodeKeepsWhatItHoldsUntilItHasACopyOfTheNewGuest() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        removed();
+        cluster.declare(Guests.db());
+        cluster.orders.carryOutAll();
+        assertThat(cluster.db().volumes().earlierOn()).containsExactly("b", "c");
+
+        cluster.replicated("db", "b");
+        cluster.declare(Guests.db().with(GuestSpec::port, 7));
+        assertThat(cluster.db().volumes().earlierOn()).containsExactly("c");
+    }
+
+    @Test
+    void nothingIsKeptForAFreshGuestOrOneThatGoesOnWithTheData() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        declaredAgain(removed());
+        assertThat(cluster.db().volumes().earlierOn()).isEmpty();
+
+        cluster.orders.carryOutAll();
+        removed();
+        cluster.read("guest.specs", "db", new GuestSpecChange("fresh", "test", "test", Instant.EPOCH, Guests.db(), null, true));
+        assertThat(cluster.db().volumes().earlierOn()).isEmpty();
     }
 
     private EarlierData removed() {
