@@ -2046,8 +2046,8 @@ components:
     node.heartbeats-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: node.heartbeats-value
-      x-version: 4
-      x-derived-id: 1343684248
+      x-version: 5
+      x-derived-id: 1249279136
       schema:
         type: record
         name: NodeHeartbeatsValue
@@ -2152,11 +2152,11 @@ components:
                       - 'null'
                       - type: record
                         name: PoolHealth
-                        doc: What a node found when it last looked at the pool of its volumes.
+                        doc: What a node found when it last looked at the pool or file system of its volumes.
                         fields:
                           - name: pool
                             type: string
-                            doc: Its name.
+                            doc: The name of a ZFS pool, or the absolute path of the folder of the volumes.
                           - name: state
                             type:
                               type: enum
@@ -2193,8 +2193,61 @@ components:
                             type: string
                             doc: 'One line for a person: which device is gone, why nothing could be read. Empty if all is
                               well.'
-                    doc: 'What the node found when it last looked at the pool of its volumes. Null: it has none, as one that
-                      keeps volumes in directories, or has not looked yet.'
+                          - name: filling
+                            type:
+                              - 'null'
+                              - type: array
+                                items:
+                                  type: record
+                                  name: FillingDisk
+                                  doc: A pool or file system of a node that is short of room, or soon will be.
+                                  fields:
+                                    - name: name
+                                      type: string
+                                      doc: The name of a ZFS pool, or the absolute path of a folder on the file system.
+                                    - name: sizeBytes
+                                      type: long
+                                      doc: What is used and what is available together, in bytes.
+                                    - name: usedBytes
+                                      type: long
+                                      doc: How much of that is taken, in bytes.
+                                    - name: fullInDays
+                                      type: int
+                                      doc: 'In how many days it is full if it goes on filling as it did, rounded up. 0: the
+                                        trend gives no reason to warn.'
+                                    - name: uses
+                                      type:
+                                        type: array
+                                        items:
+                                          type: record
+                                          name: RoomUse
+                                          doc: One kind of data, and the room that it takes on a disk.
+                                          fields:
+                                            - name: kind
+                                              type:
+                                                type: enum
+                                                name: RoomUseKind
+                                                doc: 'What takes room on a disk. BRANCHES: volumes that were set aside. WRITE_LOGS:
+                                                  those of mirrors. JOURNAL: the broker''s folder. SNAPSHOTS: snapshots, replicas
+                                                  and standby files. VOLUMES: live volumes. OTHER: all else on that disk.'
+                                                symbols:
+                                                  - BRANCHES
+                                                  - WRITE_LOGS
+                                                  - JOURNAL
+                                                  - SNAPSHOTS
+                                                  - VOLUMES
+                                                  - OTHER
+                                              doc: What it is.
+                                            - name: bytes
+                                              type: long
+                                              doc: The room that it takes, in bytes.
+                                      doc: 'What takes the most room, the largest first, at most three. Empty: it was not
+                                        measured yet.'
+                            doc: 'The node''s disks that run short of room: this pool, and the file systems of its log and
+                              its own folder. Null: the node does not judge that, as before release 0.4.'
+                            default: null
+                    doc: 'What the node found when it last looked at the pool or file system of its volumes. Null: it has
+                      not looked yet, or keeps volumes in directories and has nothing new to say of them.'
                     default: null
                   - name: host
                     type:
@@ -6695,7 +6748,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 2019433239
+      x-derived-id: 1474872000
       schema:
         type: record
         name: ClusterEventsValue
@@ -7238,11 +7291,11 @@ components:
                                     - 'null'
                                     - type: record
                                       name: PoolHealth
-                                      doc: What a node found when it last looked at the pool of its volumes.
+                                      doc: What a node found when it last looked at the pool or file system of its volumes.
                                       fields:
                                         - name: pool
                                           type: string
-                                          doc: Its name.
+                                          doc: The name of a ZFS pool, or the absolute path of the folder of the volumes.
                                         - name: state
                                           type:
                                             type: enum
@@ -7280,8 +7333,65 @@ components:
                                           type: string
                                           doc: 'One line for a person: which device is gone, why nothing could be read. Empty
                                             if all is well.'
-                                  doc: 'What the node found when it last looked at the pool of its volumes. Null: it has none,
-                                    as one that keeps volumes in directories, or has not looked yet.'
+                                        - name: filling
+                                          type:
+                                            - 'null'
+                                            - type: array
+                                              items:
+                                                type: record
+                                                name: FillingDisk
+                                                doc: A pool or file system of a node that is short of room, or soon will be.
+                                                fields:
+                                                  - name: name
+                                                    type: string
+                                                    doc: The name of a ZFS pool, or the absolute path of a folder on the file
+                                                      system.
+                                                  - name: sizeBytes
+                                                    type: long
+                                                    doc: What is used and what is available together, in bytes.
+                                                  - name: usedBytes
+                                                    type: long
+                                                    doc: How much of that is taken, in bytes.
+                                                  - name: fullInDays
+                                                    type: int
+                                                    doc: 'In how many days it is full if it goes on filling as it did, rounded
+                                                      up. 0: the trend gives no reason to warn.'
+                                                  - name: uses
+                                                    type:
+                                                      type: array
+                                                      items:
+                                                        type: record
+                                                        name: RoomUse
+                                                        doc: One kind of data, and the room that it takes on a disk.
+                                                        fields:
+                                                          - name: kind
+                                                            type:
+                                                              type: enum
+                                                              name: RoomUseKind
+                                                              doc: 'What takes room on a disk. BRANCHES: volumes that were
+                                                                set aside. WRITE_LOGS: those of mirrors. JOURNAL: the broker''s
+                                                                folder. SNAPSHOTS: snapshots, replicas and standby files.
+                                                                VOLUMES: live volumes. OTHER: all else on that disk.'
+                                                              symbols:
+                                                                - BRANCHES
+                                                                - WRITE_LOGS
+                                                                - JOURNAL
+                                                                - SNAPSHOTS
+                                                                - VOLUMES
+                                                                - OTHER
+                                                            doc: What it is.
+                                                          - name: bytes
+                                                            type: long
+                                                            doc: The room that it takes, in bytes.
+                                                    doc: 'What takes the most room, the largest first, at most three. Empty:
+                                                      it was not measured yet.'
+                                          doc: 'The node''s disks that run short of room: this pool, and the file systems
+                                            of its log and its own folder. Null: the node does not judge that, as before release
+                                            0.4.'
+                                          default: null
+                                  doc: 'What the node found when it last looked at the pool or file system of its volumes.
+                                    Null: it has not looked yet, or keeps volumes in directories and has nothing new to say
+                                    of them.'
                                   default: null
                                 - name: host
                                   type:
@@ -9289,7 +9399,8 @@ components:
                                       GUEST: a guest waits, is in error or does not answer. REPLICATION: a guest''s replication
                                       is paused or makes no snapshots. BACKUP: a guest''s backups are late, fail, are not
                                       proven or can be deleted. FENCING: a node has no usable fence level, or is not switched
-                                      on again. READINESS: no other node could start a guest.'
+                                      on again. READINESS: no other node could start a guest. DISK: a file system of a node
+                                      fills or has failed.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -9301,6 +9412,7 @@ components:
                                       - BACKUP
                                       - FENCING
                                       - READINESS
+                                      - DISK
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -11004,7 +11116,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1207833543
+      x-derived-id: 1460168159
       schema:
         type: record
         name: ClusterStateValue
@@ -11418,7 +11530,8 @@ components:
                                               answer. REPLICATION: a guest''s replication is paused or makes no snapshots.
                                               BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.
                                               FENCING: a node has no usable fence level, or is not switched on again. READINESS:
-                                              no other node could start a guest.'
+                                              no other node could start a guest. DISK: a file system of a node fills or has
+                                              failed.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -11430,6 +11543,7 @@ components:
                                               - BACKUP
                                               - FENCING
                                               - READINESS
+                                              - DISK
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -12042,11 +12156,11 @@ components:
                             type:
                               type: record
                               name: PoolHealth
-                              doc: What a node found when it last looked at the pool of its volumes.
+                              doc: What a node found when it last looked at the pool or file system of its volumes.
                               fields:
                                 - name: pool
                                   type: string
-                                  doc: Its name.
+                                  doc: The name of a ZFS pool, or the absolute path of the folder of the volumes.
                                 - name: state
                                   type:
                                     type: enum
@@ -12084,6 +12198,60 @@ components:
                                   type: string
                                   doc: 'One line for a person: which device is gone, why nothing could be read. Empty if all
                                     is well.'
+                                - name: filling
+                                  type:
+                                    - 'null'
+                                    - type: array
+                                      items:
+                                        type: record
+                                        name: FillingDisk
+                                        doc: A pool or file system of a node that is short of room, or soon will be.
+                                        fields:
+                                          - name: name
+                                            type: string
+                                            doc: The name of a ZFS pool, or the absolute path of a folder on the file system.
+                                          - name: sizeBytes
+                                            type: long
+                                            doc: What is used and what is available together, in bytes.
+                                          - name: usedBytes
+                                            type: long
+                                            doc: How much of that is taken, in bytes.
+                                          - name: fullInDays
+                                            type: int
+                                            doc: 'In how many days it is full if it goes on filling as it did, rounded up.
+                                              0: the trend gives no reason to warn.'
+                                          - name: uses
+                                            type:
+                                              type: array
+                                              items:
+                                                type: record
+                                                name: RoomUse
+                                                doc: One kind of data, and the room that it takes on a disk.
+                                                fields:
+                                                  - name: kind
+                                                    type:
+                                                      type: enum
+                                                      name: RoomUseKind
+                                                      doc: 'What takes room on a disk. BRANCHES: volumes that were set aside.
+                                                        WRITE_LOGS: those of mirrors. JOURNAL: the broker''s folder. SNAPSHOTS:
+                                                        snapshots, replicas and standby files. VOLUMES: live volumes. OTHER:
+                                                        all else on that disk.'
+                                                      symbols:
+                                                        - BRANCHES
+                                                        - WRITE_LOGS
+                                                        - JOURNAL
+                                                        - SNAPSHOTS
+                                                        - VOLUMES
+                                                        - OTHER
+                                                    doc: What it is.
+                                                  - name: bytes
+                                                    type: long
+                                                    doc: The room that it takes, in bytes.
+                                            doc: 'What takes the most room, the largest first, at most three. Empty: it was
+                                              not measured yet.'
+                                  doc: 'The node''s disks that run short of room: this pool, and the file systems of its log
+                                    and its own folder. Null: the node does not judge that, as before release 0.4.'
+                                  default: null
                             doc: What the node found then. It may have found more of the same since.
                     doc: 'What was last decided about the pool of its volumes, across incarnations. Null: it has no pool,
                       or none is known yet.'
@@ -14844,7 +15012,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1281207445
+      x-derived-id: 1832739040
       schema:
         type: record
         name: AuditJournalValue
@@ -15449,11 +15617,11 @@ components:
                                           - 'null'
                                           - type: record
                                             name: PoolHealth
-                                            doc: What a node found when it last looked at the pool of its volumes.
+                                            doc: What a node found when it last looked at the pool or file system of its volumes.
                                             fields:
                                               - name: pool
                                                 type: string
-                                                doc: Its name.
+                                                doc: The name of a ZFS pool, or the absolute path of the folder of the volumes.
                                               - name: state
                                                 type:
                                                   type: enum
@@ -15492,8 +15660,67 @@ components:
                                                 type: string
                                                 doc: 'One line for a person: which device is gone, why nothing could be read.
                                                   Empty if all is well.'
-                                        doc: 'What the node found when it last looked at the pool of its volumes. Null: it
-                                          has none, as one that keeps volumes in directories, or has not looked yet.'
+                                              - name: filling
+                                                type:
+                                                  - 'null'
+                                                  - type: array
+                                                    items:
+                                                      type: record
+                                                      name: FillingDisk
+                                                      doc: A pool or file system of a node that is short of room, or soon
+                                                        will be.
+                                                      fields:
+                                                        - name: name
+                                                          type: string
+                                                          doc: The name of a ZFS pool, or the absolute path of a folder on
+                                                            the file system.
+                                                        - name: sizeBytes
+                                                          type: long
+                                                          doc: What is used and what is available together, in bytes.
+                                                        - name: usedBytes
+                                                          type: long
+                                                          doc: How much of that is taken, in bytes.
+                                                        - name: fullInDays
+                                                          type: int
+                                                          doc: 'In how many days it is full if it goes on filling as it did,
+                                                            rounded up. 0: the trend gives no reason to warn.'
+                                                        - name: uses
+                                                          type:
+                                                            type: array
+                                                            items:
+                                                              type: record
+                                                              name: RoomUse
+                                                              doc: One kind of data, and the room that it takes on a disk.
+                                                              fields:
+                                                                - name: kind
+                                                                  type:
+                                                                    type: enum
+                                                                    name: RoomUseKind
+                                                                    doc: 'What takes room on a disk. BRANCHES: volumes that
+                                                                      were set aside. WRITE_LOGS: those of mirrors. JOURNAL:
+                                                                      the broker''s folder. SNAPSHOTS: snapshots, replicas
+                                                                      and standby files. VOLUMES: live volumes. OTHER: all
+                                                                      else on that disk.'
+                                                                    symbols:
+                                                                      - BRANCHES
+                                                                      - WRITE_LOGS
+                                                                      - JOURNAL
+                                                                      - SNAPSHOTS
+                                                                      - VOLUMES
+                                                                      - OTHER
+                                                                  doc: What it is.
+                                                                - name: bytes
+                                                                  type: long
+                                                                  doc: The room that it takes, in bytes.
+                                                          doc: 'What takes the most room, the largest first, at most three.
+                                                            Empty: it was not measured yet.'
+                                                doc: 'The node''s disks that run short of room: this pool, and the file systems
+                                                  of its log and its own folder. Null: the node does not judge that, as before
+                                                  release 0.4.'
+                                                default: null
+                                        doc: 'What the node found when it last looked at the pool or file system of its volumes.
+                                          Null: it has not looked yet, or keeps volumes in directories and has nothing new
+                                          to say of them.'
                                         default: null
                                       - name: host
                                         type:
@@ -17528,7 +17755,7 @@ components:
                                             a guest''s replication is paused or makes no snapshots. BACKUP: a guest''s backups
                                             are late, fail, are not proven or can be deleted. FENCING: a node has no usable
                                             fence level, or is not switched on again. READINESS: no other node could start
-                                            a guest.'
+                                            a guest. DISK: a file system of a node fills or has failed.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -17540,6 +17767,7 @@ components:
                                             - BACKUP
                                             - FENCING
                                             - READINESS
+                                            - DISK
                                         doc: What is wrong.
                                       - name: name
                                         type: string

@@ -116,15 +116,15 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The pool {{ $labels.pool }} of node {{ $labels.node }} is {{ $labels.state }}."
-          action: "zpool status {{ $labels.pool }}"
+          summary: "The disk or pool {{ $labels.pool }} of node {{ $labels.node }} is {{ $labels.state }}."
+          action: "On that node, run dmesg, or zpool status for ZFS."
       - alert: HoldfastPoolFills
         expr: holdfast_pool_used_bytes / holdfast_pool_size_bytes > 0.8
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The pool {{ $labels.pool }} of node {{ $labels.node }} is {{ $value | humanizePercentage }} full. From 95 % on guests leave."
-          action: Make room.
+          summary: "The disk or pool {{ $labels.pool }} of node {{ $labels.node }} is {{ $value | humanizePercentage }} full."
+          action: Make room. holdfast status says what takes it.
       # A broker whose disk is full stops, and its node with it. In a new cluster the log grows until its oldest records are deleted.
       - alert: HoldfastLogDiskFills
         expr: predict_linear(holdfast_log_disk_free_bytes[1d], 14 * 24 * 3600) < 0 or holdfast_log_disk_free_bytes / holdfast_log_disk_size_bytes < 0.1

@@ -13,7 +13,7 @@
 <dt>version</dt><dd>${row.version()}</dd>
 @endif
 @if(row.pool() != null)
-<dt>pool used</dt>
+<dt>${row.pool().noun()} used</dt>
 <dd><svg class="meter" aria-hidden="true"><rect class="rail" width="100%" height="100%" rx="3"/>
   <rect class="fill" width="${row.pool().usedPercent()}%" height="100%" rx="3"/></svg>
   ${row.pool().usedPercent()} %</dd>

@@ -72,6 +72,7 @@ final class ContainerMachines implements Machines {
         ClusterConfig config = new ClusterInit(new ClusterFolder(data)).create(new ClusterConfig(
                 "containers", Uuid.randomUuid().toString(), new Addresses(addresses), NODES, profile,
                 Optional.empty(), Optional.empty()));
+        NODES.forEach(node -> ConfigFile.ignoreDiskShare(new ClusterFolder(data).node(node).nodeYaml()));
         Path small = data.resolve(SMALL_DISK).resolve("kafka");
         Path formatted = Files.move(small, data.resolve(SMALL_DISK).resolve("formatted"));
         Files.createDirectory(small);

@@ -59,6 +59,8 @@ final class LabMachines implements AutoCloseable {
     void initCluster(String machine, String options) {
         run(machine, "holdfast init --data cluster --address a=10.77.0.11 --address b=10.77.0.12 --address c=10.77.0.13 " + options);
         for (String node : VOTERS) {
+            // These machines share the host's disk, which may be well filled.
+            run(machine, "echo 'diskWarnsAt: 100' >> cluster/" + node + "/node.yaml");
             String move = "\"$0\" run $1 tar -C cluster -c --remove-files $2 | \"$0\" run $2 tar -C /var/lib/holdfast -x";
             new LabProcess("move " + node, command(List.of("sh", "-c", move, SCRIPT.toString(), machine, node))).await(0);
             run(node, "systemctl enable --now --no-block holdfast@" + node);

@@ -1,5 +1,6 @@
 package dev.holdfast.e2e;
 
+import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.LocalCluster;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class SharedMachines {
         if (machines == null || !wanted.equals(blueprint)) {
             end();
             LocalCluster created = LocalCluster.create(folder.resolve("data"), wanted);
+            created.nodes().forEach(node -> ConfigFile.ignoreDiskShare(node.folder().nodeYaml()));
             machines = new LocalMachines(created.folder().root(), folder.resolve("evidence"));
             blueprint = wanted;
             areOfAnOlderRelease = false;

@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
  */
 public final class DiskProbe implements AutoCloseable {
 
-    private static final String FILE = ".disk-probe";
+    /** Its first 8 bytes are this probe's. */
+    public static final String FILE = ".disk-probe";
 
     /** Returns when something new is on the disk. */
     interface Write {

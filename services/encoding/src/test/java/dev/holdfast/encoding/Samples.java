@@ -18,9 +18,11 @@ import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.FillingDisk;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.node.Timing;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -95,7 +97,9 @@ final class Samples {
         return new PoolHealth(
                 text(), PoolState.values()[random.nextInt(PoolState.values().length)], size,
                 size == 0 ? 0 : random.nextLong(size), random.nextInt(100),
-                random.nextBoolean() ? null : Instant.ofEpochMilli(random.nextLong(2_000_000_000_000L)), text());
+                random.nextBoolean() ? null : Instant.ofEpochMilli(random.nextLong(2_000_000_000_000L)), text(),
+                random.nextBoolean() ? null : List.of(new FillingDisk(text(), size, size / 2, random.nextInt(9), List.of(
+                        new RoomUse(RoomUse.Kind.values()[random.nextInt(RoomUse.Kind.values().length)], size / 3)))));
     }
 
     private BackupPolicy backupPolicy() {

@@ -1,5 +1,6 @@
 package dev.holdfast.lab.demo;
 
+import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
@@ -84,7 +85,9 @@ public final class DemoCluster implements AutoCloseable {
     static LocalCluster create(Path folder, DemoSettings settings, Optional<ZfsPools> pools) {
         String profile = settings.timing().isQuick() ? Timing.FAST.profile() : settings.profile();
         Blueprint plain = Blueprint.of(NODES, profile).secured(settings.secure());
-        return LocalCluster.create(folder, pools.map(made -> plain.on(made.dataset())).orElse(plain));
+        LocalCluster cluster = LocalCluster.create(folder, pools.map(made -> plain.on(made.dataset())).orElse(plain));
+        cluster.nodes().forEach(node -> ConfigFile.ignoreDiskShare(node.folder().nodeYaml()));
+        return cluster;
     }
 
     /**

@@ -29,7 +29,7 @@ public final class RuleWords {
             case RETENTION -> "a divergent branch is kept as long as the guest's specification says";
             case OPERATOR -> "an operator asked for it";
             case PROBE -> "the guest's probe reported it";
-            case POOL -> "the health and free space of the node's pool";
+            case POOL -> "the health and free space of the node's disk or pool";
             case TROUBLE -> "what stays wrong needs a person; a trouble or a claim ends when its subject has been well "
                     + "for the settling time";
             case POWER_FENCING -> "only the log orders a cut of power, and only by a tested level";

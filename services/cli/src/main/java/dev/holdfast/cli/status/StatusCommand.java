@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
             "  REPLICAS     how far each replica lags behind the newest heartbeat of the guest's node",
             "  RPO          the smallest lag in the guest's current run: the data lost if its node fails now",
             "  LAST OUTAGE  how long the guest did not answer, in real time, and what was lost",
-            "  POOL         the state of the node's ZFS pool, and how much of it is used",
+            "  POOL         the state of the disk or ZFS pool of the node's volumes, and how much of it is used",
             "  BACKUP       the age of the data in the newest backup, and when a test restore last passed",
             "",
             "Ages come from the log. Only those of backups use this machine's clock.",

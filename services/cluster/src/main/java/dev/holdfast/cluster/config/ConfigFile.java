@@ -21,6 +21,7 @@ public final class ConfigFile {
     private static final String NON_VOTERS = "nonVoters";
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
     private static final String WATCHDOG = "watchdog";
+    private static final String DISK_WARNS_AT = "diskWarnsAt";
     private static final List<String> CLUSTER_FIELDS = List.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
             "secure", "domain");
@@ -39,6 +40,7 @@ public final class ConfigFile {
             YamlSection fields = load(file);
             allowedPrograms(fields);
             watchdog(fields);
+            diskWarnsAt(fields);
             String node = text(fields, "node");
             ReplicationConfig replication = ReplicationFields.read(fields);
             return new NodeConfig(cluster(fields), node, replication);
@@ -76,6 +78,30 @@ public final class ConfigFile {
         return Optional.ofNullable(path).map(Path::of);
     }
 
+    /** From which share of use the node's disks warn, in percent; empty if its node.yaml names none. */
+    public static Optional<Integer> diskWarnsAt(Path file) {
+        return named(file, () -> diskWarnsAt(load(file)));
+    }
+
+    private static Optional<Integer> diskWarnsAt(YamlSection fields) {
+        String percent = text(fields, DISK_WARNS_AT);
+        if (percent != null && !percent.matches("[5-9][0-9]|100")) {
+            fields.refuse(DISK_WARNS_AT, percent, "must be a percentage from 50 to 100, for example 90, or left out");
+        }
+        return Optional.ofNullable(percent).map(Integer::valueOf);
+    }
+
+    /** For a node that is a visitor on its disk, as in the demo: it warns only when room really runs short. */
+    public static void ignoreDiskShare(Path file) {
+        try {
+            if (diskWarnsAt(file).isEmpty()) {
+                AtomicFile.replace(file, Files.readString(file) + DISK_WARNS_AT + ": 100\n");
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot write " + file, failed);
+        }
+    }
+
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
     public static void write(Path file, ClusterConfig config) throws IOException {
         AtomicFile.replace(file, YamlText.compact(fields(config)));
@@ -94,6 +120,7 @@ public final class ConfigFile {
             // Only the owner of the machine sets or lifts this limit.
             allowedPrograms(file).ifPresent(programs -> fields.put(ALLOWED_PROGRAMS, programs));
             watchdog(file).ifPresent(device -> fields.put(WATCHDOG, device.toString()));
+            diskWarnsAt(file).ifPresent(percent -> fields.put(DISK_WARNS_AT, percent));
         }
         AtomicFile.replace(file, YamlText.compact(fields));
     }

@@ -46,6 +46,16 @@ class ConfigFileTest {
     }
 
     @Test
+    void theShareFromWhichDisksWarnOutlivesARewrite() throws IOException {
+        NodeConfig config = read(OWN_MACHINES);
+        ConfigFile.ignoreDiskShare(file);
+        ConfigFile.write(file, config);
+
+        assertThat(ConfigFile.diskWarnsAt(file)).contains(100);
+        assertThatThrownBy(() -> read(OWN_MACHINES + "diskWarnsAt: 90%\n")).hasMessageContaining("from 50 to 100");
+    }
+
+    @Test
     void aNodeKnowsItsIdAddressAndHostFromItsPlaceInTheCluster() throws IOException {
         NodeConfig node = read(GOOD);
 

@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
+import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.GuestState;
@@ -76,9 +77,9 @@ public record Fact(String name, String value) {
                 new Fact(
                         "incarnation",
                         node.incarnation() == null ? "" : node.incarnation().toString()),
-                new Fact(
-                        "pool",
-                        node.poolVerdict() == null ? "" : node.poolVerdict().says()));
+                node.poolVerdict() == null
+                        ? new Fact("disk", "")
+                        : new Fact(node.poolVerdict().health().noun(), DiskFindings.says(node)));
     }
 
     static List<Fact> ofHardwareAndSnapshots(GuestState guest) {

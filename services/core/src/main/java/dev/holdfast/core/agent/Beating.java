@@ -70,7 +70,7 @@ public final class Beating {
     private final Clocks clocks;
     private final Supplier<Map<String, Heartbeat.Seen>> seen;
     private final Supplier<Map<String, Long>> running;
-    private final Supplier<PoolHealth> pool;
+    private final PoolNews pool;
     private final HostNews host;
     private final AtomicReference<Acked> acked = new AtomicReference<>(new Acked(0, -1));
     private volatile String guardKind;
@@ -102,7 +102,7 @@ public final class Beating {
         this.clocks = clocks;
         this.seen = seen;
         this.running = running;
-        this.pool = pool;
+        this.pool = new PoolNews(pool);
         this.host = new HostNews(host);
         this.clocksApart = clocksApart();
     }
@@ -149,7 +149,7 @@ public final class Beating {
         Heartbeat beat = new Heartbeat(
                 pulse.node(), pulse.topicId(), pulse.incarnation(), pulse.bootId(), seq, quoted, last.seq(),
                 last.offset(), witnessSentAt, named.timing().lease(), named.timing().wd(), guardKind,
-                named.version(), guests, pool.get(), host.in(seq), roles.get());
+                named.version(), guests, pool.in(seq), host.in(seq), roles.get());
         lease.sent(leaseSentAt, beat.lease());
         return new Beat.Send(beat, leaseSentAt);
     }

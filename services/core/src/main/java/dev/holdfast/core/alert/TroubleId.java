@@ -31,14 +31,16 @@ public record TroubleId(Kind kind, String name) {
         /** A node has no usable fence level, or is not switched on again. */
         FENCING,
         /** No other node could start a guest. */
-        READINESS
+        READINESS,
+        /** A file system of a node fills or has failed. */
+        DISK
     }
 
     /** What a person claims who works on it. */
     public Subject subject() {
         return switch (kind) {
             case CLUSTER -> Subject.CLUSTER;
-            case NODE, GUARD, POOL, COPIES, FENCING -> Subject.node(name);
+            case NODE, GUARD, POOL, DISK, COPIES, FENCING -> Subject.node(name);
             case GUEST, REPLICATION, BACKUP, READINESS ->
                 name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
@@ -53,6 +55,7 @@ public record TroubleId(Kind kind, String name) {
             case NODE -> "node " + name;
             case GUARD -> "the guard of node " + name;
             case POOL -> "the pool of node " + name;
+            case DISK -> "a disk of node " + name;
             case COPIES -> "the copies on node " + name;
             case FENCING -> "the power fencing of node " + name;
             case GUEST -> guest;

@@ -82,7 +82,9 @@ public final class NodeEdit {
         guardKind = beat.guardKind();
         settingsVersion = beat.settingsVersion();
         running = beat.running();
-        pool = beat.pool() == null && beat.seq() <= NodeState.BEATS_UNTIL_LOOKED ? pool : beat.pool();
+        // A folder's health is sent only when it is news.
+        boolean stillHolds = beat.seq() <= NodeState.BEATS_UNTIL_LOOKED || pool != null && pool.isFolder();
+        pool = beat.pool() == null && stillHolds ? pool : beat.pool();
         host = beat.host() == null ? host : beat.host();
         bases = Map.of();
     }

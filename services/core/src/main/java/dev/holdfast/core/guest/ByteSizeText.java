@@ -41,4 +41,18 @@ public final class ByteSizeText {
         }
         return count + List.of("B", "KiB", "MiB", "GiB", "TiB").get(unit);
     }
+
+    /** To three figures at most: {@code 512 B}, {@code 1.5 KiB}, {@code 20 MiB}. Alerts store this form. */
+    public static String rounded(long bytes) {
+        List<String> units = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1024 && unit < units.size() - 1) {
+            value /= 1024;
+            unit++;
+        }
+        return unit == 0 || value >= 10
+                ? Math.round(value) + " " + units.get(unit)
+                : String.format(Locale.ROOT, "%.1f %s", value, units.get(unit));
+    }
 }

@@ -6,7 +6,6 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
@@ -164,11 +163,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
             findings.add(Finding.failure(Area.GUARD, name, "Node " + name + " takes no guests: it has no guard",
                     "see its logs/guard.log; until it has one, only 'fence confirm' proves that it is off"));
         }
-        if (node.poolVerdict() != null && node.poolStanding() != PoolStanding.FIT) {
-            findings.add(new Finding(Area.POOL, name, node.poolStanding() != PoolStanding.WARNS,
-                    "Node " + name + ": its " + node.poolVerdict().says(),
-                    "run 'zpool status' on the machine; replace the device or free some space"));
-        }
+        findings.addAll(DiskFindings.of(node));
     }
 
     private static String standing(Liveness liveness) {

@@ -25,7 +25,7 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         MAJORITY,
         NODE,
         GUARD,
-        /** The ZFS pool of a node's volumes. */
+        /** The ZFS pool or the file system of a node's volumes. */
         POOL,
         /** Another disk of a node: one that hangs, or fills. */
         DISK,

@@ -24,8 +24,8 @@ import java.util.Map;
  * @param guardKind what stands for the hardware timer, {@code process} or a device's name; {@code none} without
  * @param settingsVersion version of the cluster settings the node works with
  * @param running guests this node runs or may be starting, with the epoch of each
- * @param pool what the node found when it last looked at the pool of its volumes; null if it has none, as one that
- *     keeps volumes in directories, or has not looked yet
+ * @param pool what the node found when it last looked at the pool or file system of its volumes; null if it has
+ *     not looked yet, or keeps volumes in directories and has nothing new to say of them
  * @param host what the node has for virtual machines, when that is news; null: as it was said before
  * @param roles the leading roles of a voter; null if it does not know them
  */

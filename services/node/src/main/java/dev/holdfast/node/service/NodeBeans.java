@@ -12,6 +12,7 @@ import dev.holdfast.cluster.security.FenceSecrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.encoding.signature.RecordSigner;
@@ -39,6 +40,8 @@ import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Metrics;
 import dev.holdfast.node.metrics.Tally;
 import dev.holdfast.node.process.Poller;
+import dev.holdfast.node.room.FolderProbe;
+import dev.holdfast.node.room.RoomWatch;
 import dev.holdfast.quorum.QuorumService;
 import dev.holdfast.quorum.QuorumSettings;
 import dev.holdfast.replication.CopyStatus;
@@ -153,12 +156,14 @@ final class NodeBeans {
 
     @Bean(preDestroy = "close")
     @Singleton
-    PoolWatch poolWatch(NodeConfig config) {
-        return config.cluster().datasetOf(config.node())
-                .map(dataset -> new PoolStatus(
-                        new ZfsCommand(PoolWatch.ANSWERS_WITHIN), dataset, ZoneId.systemDefault()))
-                .map(status -> new PoolWatch(status.pool(), status::look, PoolWatch.EVERY, System::nanoTime))
-                .orElseGet(PoolWatch::ofNothing);
+    PoolWatch poolWatch(NodeConfig config, NodeFolder folder, RoomWatch room) {
+        Optional<String> dataset = config.cluster().datasetOf(config.node());
+        if (dataset.isEmpty()) {
+            FolderProbe probe = new FolderProbe(folder.volumes());
+            return new PoolWatch(folder.volumes().toString(), () -> room.judge(probe.look()), PoolWatch.FOLDER_EVERY, System::nanoTime);
+        }
+        PoolStatus status = new PoolStatus(new ZfsCommand(PoolWatch.ANSWERS_WITHIN), dataset.get(), ZoneId.systemDefault());
+        return new PoolWatch(status.pool(), () -> room.judge(status.look()), PoolWatch.EVERY, System::nanoTime);
     }
 
     @Bean(preDestroy = "close")
@@ -208,13 +213,15 @@ final class NodeBeans {
             HostWatch host,
             NodeDisks disks,
             FenceService fencing,
+            DecisionWatch watch,
             Tally tally) {
+        Supplier<PoolHealth> volumes = () -> pool.newestUnder(watch.cluster().map(ClusterView::rules).orElse(null));
         MachineClock clock = SystemClock.INSTANCE;
         ClockReading origin = clock.read();
         Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock),
                 WitnessClock.startingAt(origin, clock), origin,
-                routes::know, pool::newest, host::newest, disks::hanging, tally::acknowledged,
+                routes::know, volumes, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);
@@ -286,5 +293,11 @@ final class NodeBeans {
                 agent.isPresent() ? folder.secrets().certificates() : Map.of(),
                 diskHere.get(), watch.lag());
         return new Metrics(meters, config.node(), samples, tally);
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    RoomWatch roomWatch(NodeConfig config, NodeFolder folder) {
+        return new RoomWatch(folder, config.cluster().datasetOf(config.node()), () -> Duration.ofNanos(System.nanoTime()));
     }
 }

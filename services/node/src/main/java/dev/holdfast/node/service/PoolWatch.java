@@ -1,5 +1,6 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the pool of this node now and then, in a thread of its own, since a pool in trouble may keep whoever asks it
+ * Looks at the pool or file system of this node's volumes now and then, in a thread of its own, since a pool in trouble may keep whoever asks it
  * waiting: what it found last is at hand at any time, unless that is too long ago. Logs what has changed, once.
  */
 public final class PoolWatch implements AutoCloseable {
@@ -20,6 +21,12 @@ public final class PoolWatch implements AutoCloseable {
 
     /** A command that has not ended after this hangs: it takes 0.05 s on a busy machine, and seconds while a pool is imported. */
     static final Duration ANSWERS_WITHIN = Duration.ofSeconds(15);
+
+    /** A file system fails at once, and one small write tells. */
+    static final Duration FOLDER_EVERY = Duration.ofSeconds(2);
+
+    /** Behind a large copy, a sync on a sound disk takes many seconds. */
+    static final Duration FOLDER_ANSWERS_WITHIN = Duration.ofSeconds(60);
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolWatch.class);
 
@@ -34,48 +41,55 @@ public final class PoolWatch implements AutoCloseable {
     private volatile Found newest;
     private List<Object> said = List.of();
 
-    /** One that looks at nothing, for volumes that are kept in no pool. */
-    static PoolWatch ofNothing() {
-        return new PoolWatch(null, () -> null, EVERY, System::nanoTime);
-    }
-
     /**
-     * Begins to look, if there is a pool.
+     * Begins to look.
      *
-     * @param pool its name; null for none
-     * @param look at it, for as long as it takes
+     * @param pool its name, or the path of the volumes' folder
+     * @param look at it, for as long as it takes; null if that has not told anything yet
      * @param every between the end of a look and the next
      * @param nanos a clock that only goes forward
      */
     PoolWatch(String pool, Supplier<PoolHealth> look, Duration every, LongSupplier nanos) {
         this.pool = pool;
         this.look = look;
-        this.limit = every.plus(ANSWERS_WITHIN);
+        this.limit = PoolHealth.isFolder(pool) ? FOLDER_ANSWERS_WITHIN : every.plus(ANSWERS_WITHIN);
         this.nanos = nanos;
         this.newest = new Found(null, nanos.getAsLong());
         this.thread = Thread.ofPlatform().daemon().name("pool-watch").unstarted(() -> watch(every));
-        if (pool != null) {
-            thread.start();
-        }
+        thread.start();
     }
 
-    /**
-     * What was found last; null if volumes are kept in no pool, or it was not looked at yet. Unreadable if the present look
-     * takes longer than one may.
-     */
+    /** What was found last; null if it was not looked at yet. If the present look takes longer than one may, it says so. */
     public PoolHealth newest() {
         Found found = newest;
         Duration age = Duration.ofNanos(nanos.getAsLong() - found.at());
-        if (pool == null || age.compareTo(limit) <= 0) {
+        if (age.compareTo(limit) <= 0) {
             return found.health();
         }
-        return unreadable("ZFS has not answered for more than " + limit.toSeconds() + " s");
+        return unknown((PoolHealth.isFolder(pool) ? "it" : "ZFS") + " has not answered for more than " + limit.toSeconds() + " s");
     }
 
-    private PoolHealth unreadable(String reason) {
+    /**
+     * What a heartbeat may carry. Before rules 4, a decision maker would call a folder full at 95 %, and ignore which disks fill.
+     *
+     * @param rules that the log states; null if it states none, or they are not known yet
+     */
+    PoolHealth newestUnder(RulesVersion rules) {
+        PoolHealth health = newest();
+        if (health == null || rules != null && rules.isAtLeast(RulesVersion.V4)) {
+            return health;
+        }
+        return health.isFolder() ? null : health.withFilling(null);
+    }
+
+    /** A folder only warns: a slow disk must not turn a failover away, and one that hangs stops its node's heartbeats. */
+    private PoolHealth unknown(String reason) {
         PoolHealth before = newest.health();
-        return new PoolHealth(
-                pool, PoolState.UNREADABLE, 0, 0, 0, before == null ? null : before.scrubbedAt(), reason);
+        if (!PoolHealth.isFolder(pool)) {
+            return new PoolHealth(
+                    pool, PoolState.UNREADABLE, 0, 0, 0, before == null ? null : before.scrubbedAt(), reason);
+        }
+        return before == null ? new PoolHealth(pool, PoolState.ONLINE, 0, 0, 0, null, reason) : before.withDetail(reason);
     }
 
     private void watch(Duration every) {
@@ -94,9 +108,9 @@ public final class PoolWatch implements AutoCloseable {
         try {
             found = look.get();
         } catch (RuntimeException failed) {
-            found = unreadable("the check failed: " + failed);
+            found = unknown("the check failed: " + failed);
         }
-        if (!Thread.currentThread().isInterrupted()) {
+        if (found != null && !Thread.currentThread().isInterrupted()) {
             newest = new Found(found, nanos.getAsLong());
             tell(found);
         }
@@ -104,7 +118,8 @@ public final class PoolWatch implements AutoCloseable {
 
     /** Each change once; use and errors that only grow are no change. */
     private void tell(PoolHealth found) {
-        boolean well = found.standing(null).takesGuests() && found.errors() == 0 && found.detail().isEmpty();
+        boolean well = found.standing(null).takesGuests() && found.errors() == 0 && found.detail().isEmpty()
+                && found.ownFilling().isEmpty();
         List<Object> now = List.of(
                 found.state(), found.standing(null), found.errors() > 0, found.detail().replaceAll("\\d+ errors", "errors"));
         if (now.equals(said)) {
@@ -120,7 +135,7 @@ public final class PoolWatch implements AutoCloseable {
 
     /** In one line. */
     public static String sentence(PoolHealth health) {
-        return "pool " + health.pool() + " is " + health.state()
+        return health.noun() + " " + health.pool() + " is " + health.state()
                 + (health.sizeBytes() == 0 ? "" : ", " + health.usedPercent() + " % used")
                 + (health.errors() == 0 ? "" : ", " + health.errors() + " errors")
                 + (health.detail().isEmpty() ? "" : ": " + health.detail());

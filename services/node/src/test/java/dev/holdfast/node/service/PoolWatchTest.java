@@ -2,10 +2,13 @@ package dev.holdfast.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class PoolWatchTest {
 
     private static final PoolHealth WELL = new PoolHealth("tank", PoolState.ONLINE, 100, 12, 0, null, "");
+    private static final PoolHealth FOLDER = new PoolHealth("/srv/volumes", PoolState.ONLINE, 100, 12, 0, null, "", List.of());
     private static final PoolHealth SCRUBBED = new PoolHealth(
             "tank", PoolState.ONLINE, 100, 12, 0, Instant.parse("2026-11-26T18:00:00Z"), "");
     private static final PoolHealth DEGRADED =
@@ -87,9 +91,30 @@ class PoolWatchTest {
     }
 
     @Test
-    void withoutAPoolThereIsNothingToSay() {
-        try (PoolWatch watch = PoolWatch.ofNothing()) {
-            assertThat(watch.newest()).isNull();
+    void aFolderThatDoesNotAnswerWarnsAndStillTakesGuests() throws InterruptedException {
+        try (PoolWatch watch = new PoolWatch(FOLDER.pool(), this::look, Duration.ofMillis(1), nanos::get)) {
+            asked.take();
+            found.put(FOLDER);
+            asked.take();
+
+            nanos.addAndGet(PoolWatch.FOLDER_ANSWERS_WITHIN.plusSeconds(1).toNanos());
+
+            assertThat(watch.newest().standing(null)).isEqualTo(PoolStanding.WARNS);
+        }
+    }
+
+    @Test
+    void olderRulesHearNothingOfAFolderOrOfDisksThatFill() throws InterruptedException {
+        try (PoolWatch watch = new PoolWatch("tank", this::look, Duration.ofMillis(1), nanos::get)) {
+            asked.take();
+            found.put(FOLDER);
+            asked.take();
+            assertThat(watch.newestUnder(null)).isNull();
+            assertThat(watch.newestUnder(RulesVersion.V4)).isEqualTo(FOLDER);
+
+            found.put(WELL.withFilling(List.of()));
+            asked.take();
+            assertThat(watch.newestUnder(null)).isEqualTo(WELL);
         }
     }
 

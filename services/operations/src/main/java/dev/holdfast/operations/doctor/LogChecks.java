@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.health.HealthFacts;
@@ -34,6 +35,8 @@ import java.util.stream.Collectors;
 
 /** What the published state and the newest beats say. Pure: the same for a cluster anywhere. */
 final class LogChecks {
+
+    private static final String ROOM = "less than " + PoolHealth.WARNS_AT + " % used (or diskWarnsAt), and room for a week";
 
     private final ClusterState state;
     private final BeatHistory beats;
@@ -81,6 +84,9 @@ final class LogChecks {
             checks.add(settings(node));
             checks.add(clock(node));
             pool(state.node(node)).ifPresent(checks::add);
+            if (!health.findings(Area.DISK, node).isEmpty()) {
+                checks.add(judged(Area.DISK, "log-disk", node, "", ROOM));
+            }
             FenceChecks.of(state.settings(), state.node(node), health).ifPresent(checks::add);
         }
         Map<String, Protection> protection = NodeChecks.areOn(state) ? Protection.of(state) : Map.of();
@@ -161,10 +167,10 @@ final class LogChecks {
                 : kind, "a running guard");
     }
 
-    /** Of a node that keeps volumes on one, as decided; room for guests is the cluster's to judge. */
+    /** As decided; room for guests is the cluster's to judge. */
     private Optional<Check> pool(NodeState node) {
         return Optional.ofNullable(node.poolVerdict()).map(verdict -> judged(
-                Area.POOL, "pool", node.name(), verdict.says(), "healthy, less than " + PoolHealth.WARNS_AT + " % used"));
+                Area.POOL, verdict.health().isFolder() ? "volumes" : "pool", node.name(), DiskFindings.says(node), "healthy, " + ROOM));
     }
 
     private Check settings(String node) {

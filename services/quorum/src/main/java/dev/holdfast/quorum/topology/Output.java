@@ -8,6 +8,7 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.DeadLetter;
@@ -52,12 +53,12 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
 
     /**
      * The present view is renewed by decisions and by reports, as of a replica; beats alone do not change it, or it
-     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces, one at
+     * would be a second heartbeat log. The exceptions are a beat with news of its node's interfaces or disks, one at
      * which an open trouble goes or comes back, and one that changes what is known of a node's power or of its disarming.
      */
     private static List<Outgoing> view(Step step) {
         if (step.turn().decisions().isEmpty() && step.reading().input().heartbeatLog()
-                && !changesInterfaces(step) && !changesFencing(step) && !changesDisarming(step)
+                && !changesInterfaces(step) && !changesDisks(step) && !changesFencing(step) && !changesDisarming(step)
                 && gone(step.before()).equals(gone(step.turn().state()))) {
             return List.of();
         }
@@ -75,6 +76,15 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
     private static boolean changesInterfaces(Step step) {
         return step.reading().input().body() instanceof Heartbeat beat
                 && !step.before().node(beat.node()).interfaces().equals(step.turn().state().node(beat.node()).interfaces());
+    }
+
+    private static boolean changesDisks(Step step) {
+        return step.reading().input().body() instanceof Heartbeat beat
+                && !shown(step.before().node(beat.node()).pool()).equals(shown(step.turn().state().node(beat.node()).pool()));
+    }
+
+    private static List<Object> shown(PoolHealth pool) {
+        return pool == null || pool.filling() == null ? List.of() : List.of(pool.usedPercent(), pool.detail(), pool.filling());
     }
 
     private static boolean changesDisarming(Step step) {

@@ -8,12 +8,16 @@ import dev.holdfast.core.event.AttentionEvent.AlertOrdered;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Seen;
+import dev.holdfast.core.node.FillingDisk;
+import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AlertsOnTheLogTest {
@@ -83,6 +87,22 @@ class AlertsOnTheLogTest {
                     .singleElement()
                     .matches(trouble -> trouble.isOpen() && trouble.wellSince() != null);
             assertThat(cluster.written(TopicCatalogue.CLUSTER_STATE)).hasSize(published);
+        }
+    }
+
+    @Test
+    void aDiskThatFillsIsPublishedOnceThoughNothingIsDecided() {
+        try (PlayedCluster cluster = PlayedCluster.started()) {
+            PoolHealth well = new PoolHealth("/volumes", PoolState.ONLINE, 100, 12, 0, null, "", List.of());
+            PoolHealth logFills = well.withFilling(List.of(new FillingDisk("/log", 100, 85, 0, List.of())));
+            cluster.poolIs("c", well);
+            cluster.beatFor(Duration.ofSeconds(1));
+            cluster.poolIs("c", logFills);
+            cluster.beatFor(Duration.ofSeconds(3));
+
+            assertThat(cluster.bodies(TopicCatalogue.CLUSTER_STATE, NodeState.class))
+                    .extracting(NodeState::pool)
+                    .containsOnlyOnce(logFills);
         }
     }
 

@@ -164,6 +164,10 @@ public final class PlayedCluster implements AutoCloseable {
                 "tank", PoolState.ONLINE, 100, usedPercent, 0, Instant.ofEpochSecond(1_790_000_000), "");
     }
 
+    void poolIs(String node, PoolHealth health) {
+        nodes.get(node).pool = health;
+    }
+
     void crash(String node) {
         nodes.get(node).up = false;
     }

@@ -66,7 +66,12 @@ public final class NodeLines {
         String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().word()
                 + (isVoter(overview, node) ? "" : ", no voter")
                 + (PowerWords.now(node) == null ? "" : ", " + PowerWords.now(node));
-        return node.whyNoGuests() == null ? liveness : liveness + ", " + node.whyNoGuests();
+        if (node.whyNoGuests() == null) {
+            return liveness;
+        }
+        // A path would make the table too wide, and the finding above it has the path.
+        boolean isForItsDisk = node.closed() == null && node.poolVerdict().health().isFolder();
+        return liveness + ", " + (isForItsDisk ? "takes no guests" : node.whyNoGuests());
     }
 
     /** Before there are settings nobody can tell. */
@@ -99,6 +104,16 @@ public final class NodeLines {
                 .and("detail", pool.detail());
     }
 
+    private static List<Fields> filling(PoolHealth pool) {
+        return pool == null ? List.of() : pool.fillingDisks().stream()
+                .map(disk -> Fields.of("name", disk.name())
+                        .and("sizeBytes", disk.sizeBytes())
+                        .and("usedBytes", disk.usedBytes())
+                        .and("fullInDays", disk.fullInDays() == 0 ? null : disk.fullInDays())
+                        .and("uses", disk.uses().stream().map(use -> Fields.of("kind", use.kind()).and("bytes", use.bytes())).toList()))
+                .toList();
+    }
+
     /** As its newest beat says, unless nothing of that is known to run any more. */
     private static Map<String, Long> runs(Overview overview, NodeState node) {
         return node.mayRunWhatItNames() && overview.isCurrent()
@@ -126,6 +141,7 @@ public final class NodeLines {
                 .and("guardKind", node.guardKind())
                 .and("whyNoGuests", node.whyNoGuests())
                 .and("pool", pool(newest(overview, node), node.poolStanding()))
+                .and("fillingDisks", filling(newest(overview, node)))
                 .and("settingsVersion", beat.map(found -> found.beat().settingsVersion()).orElse(node.settingsVersion()))
                 .and("roles", roles(overview, node))
                 .and("power", PowerWords.fields(node))

@@ -227,7 +227,7 @@ public final class ReceiptWords {
             case MAJORITY -> "more than half of the nodes must be live for decisions";
             case COLD_START -> "the whole cluster had been down";
             case PLACEMENT -> "the cluster chose a node for it";
-            case POOL -> "the pool of its node could no longer hold it";
+            case POOL -> "the disk or pool of its node could no longer hold it";
             case RESTART_POLICY -> "the guest's restart policy";
             case RETENTION -> "a divergent branch is kept for a limited time";
             case OPERATOR -> "an operator asked for it";

@@ -8,9 +8,11 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.node.FillingDisk;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.output.OutputFormat;
@@ -57,6 +59,17 @@ class NodeLinesTest {
                 "\"pool\":{\"name\":\"tank\",\"standing\":\"full\",\"state\":\"degraded\",\"sizeBytes\":1000,"
                         + "\"usedBytes\":960,\"usedPercent\":96,\"errors\":3,\"scrubbedAt\":\"2026-11-01T03:00:00Z\","
                         + "\"detail\":\"disk2 is gone\"}");
+    }
+
+    @Test
+    void aFullFolderKeepsTheTableNarrowAndAProgramGetsWhatTakesItsRoom() {
+        PoolHealth full = new PoolHealth("/srv/volumes", PoolState.ONLINE, 100, 99, 0, null, "", List.of(
+                new FillingDisk("/srv/volumes", 100, 99, 1, List.of(new RoomUse(RoomUse.Kind.BRANCHES, 60)))));
+
+        assertThat(lines(OutputFormat.TSV, full, null).get(1)).contains("\tlive, takes no guests\t", "\tFULL 99 %\t");
+        assertThat(lines(OutputFormat.JSON, full, null).getFirst()).contains(
+                "\"fillingDisks\":[{\"name\":\"/srv/volumes\",\"sizeBytes\":100,\"usedBytes\":99,\"fullInDays\":1,"
+                        + "\"uses\":[{\"kind\":\"branches\",\"bytes\":60}]}]");
     }
 
     private static PoolHealth used(int percent) {

@@ -7,11 +7,13 @@ import dev.holdfast.core.alert.TroubleId.Kind;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -19,6 +21,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -153,15 +156,29 @@ final class AlertConditions {
         if (finding.area() == Finding.Area.GUARD) {
             add(new TroubleId(Kind.GUARD, node.name()), AlertWords.noGuard(node), USUAL);
         } else if (finding.area() == Finding.Area.POOL) {
-            add(
-                    new TroubleId(Kind.POOL, node.name()),
-                    AlertWords.pool(node, finding.fails()),
-                    finding.fails() ? Duration.ZERO : USUAL);
+            addDisk(volumesOf(node), DiskFindings.says(node), finding.fails(), DiskFindings.uses(node));
+        } else if (finding.area() == Finding.Area.DISK) {
+            DiskFindings.health(node).otherFilling().stream()
+                    .filter(disk -> disk.isFull() == finding.fails())
+                    .forEach(disk ->
+                            addDisk(new TroubleId(Kind.DISK, node.name()), disk.says(), disk.isFull(), disk.uses()));
         } else if (finding.area() == Finding.Area.FENCING) {
             add(new TroubleId(Kind.FENCING, node.name()), finding.says(), node.isLive() ? SET_UP : Duration.ZERO);
         } else if (!node.isLive()) {
             add(new TroubleId(Kind.NODE, node.name()), AlertWords.node(state, node), graceOf(node.liveness()));
         }
+    }
+
+    private void addDisk(TroubleId cause, String says, boolean fails, List<RoomUse> uses) {
+        NodeState node = state.node(cause.name());
+        add(cause, AlertWords.disk(node, says, fails), fails ? Duration.ZERO : USUAL);
+        uses.forEach(use -> add(cause, AlertWords.roomUse(node, use), USUAL));
+    }
+
+    private static TroubleId volumesOf(NodeState node) {
+        boolean isOnZfs =
+                node.poolVerdict() != null && !node.poolVerdict().health().isFolder();
+        return new TroubleId(isOnZfs ? Kind.POOL : Kind.DISK, node.name());
     }
 
     private static Duration graceOf(Liveness liveness) {
@@ -253,7 +270,12 @@ final class AlertConditions {
 
     private void ofCopies(GuestState guest) {
         for (String node : guest.volumes().damaged().keySet()) {
-            add(new TroubleId(Kind.POOL, node), GuestFindings.damage(guest, node), Duration.ZERO);
+            TroubleId disk = volumesOf(state.node(node));
+            add(disk, GuestFindings.damage(guest, node), Duration.ZERO);
+            if (AlertWords.isWarning(of(disk).getFirst().says())) {
+                // Behind a warning that was sent already, nobody would hear of the damage.
+                Collections.rotate(of(disk), 1);
+            }
         }
         if (guest.replication().isPaused() || GuestFindings.lacksSnapshots(guest)) {
             add(own(Kind.REPLICATION, guest), AlertWords.replication(guest), USUAL);
@@ -281,7 +303,7 @@ final class AlertConditions {
                 && !GuestFindings.keepsFailing(guest, node)) {
             return lost;
         }
-        return new TroubleId(state.node(node).poolTrouble() == null ? Kind.COPIES : Kind.POOL, node);
+        return state.node(node).poolTrouble() == null ? new TroubleId(Kind.COPIES, node) : volumesOf(state.node(node));
     }
 
     /** Each incarnation numbers its heartbeats anew. */

@@ -11,6 +11,7 @@ import dev.holdfast.core.decide.alerts.AlertConditions.Symptom;
 import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.GuestFindings;
+import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -65,9 +66,12 @@ final class AlertWords {
         return "Node " + node.name() + " takes no guests: it has no guard";
     }
 
-    static String pool(NodeState node, boolean fails) {
-        return (fails ? "Node " : WARNING + "node ") + node.name() + ": its "
-                + node.poolVerdict().says();
+    static String disk(NodeState node, String says, boolean fails) {
+        return (fails ? "Node " : WARNING + "node ") + node.name() + ": its " + says;
+    }
+
+    static String roomUse(NodeState node, RoomUse use) {
+        return "On " + node.name() + ", " + use.says() + ": " + use.remedy(node.name());
     }
 
     static String guest(ClusterState state, GuestState guest) {
