@@ -186,6 +186,14 @@ class CrashThenDeathIT {
         machine.power().cut(victim);
         Duration untilDeath = Duration.ofNanos(System.nanoTime() - crashedAt);
 
+        if (moment.compareTo(Moment.START_ORDERED) >= 0) {
+            assertThat(victim)
+                    .as("where it restarted")
+                    .isEqualTo(
+                            before.disks().containsValue(LARGE_BYTES)
+                                    ? before.mirror().node()
+                                    : before.lastWriter().node());
+        }
         boolean hasWaited = recoverWithout(victim);
         LoadReport rows = machine.checkRows();
         List<Duration> stated = cluster.events(Event.class).stream()
