@@ -48,6 +48,8 @@ final class RecordedSeeds {
             case FAILED_PROMOTION_FORGOTTEN -> 23;
             case RULES_SKIP_COLD_START -> 15;
             case RULES_FORGET_REFUSER -> 63;
+            case LOG_DELETED_AT_RESTART, DAMAGE_IGNORED -> 5;
+            case ROLLBACK_SKIPPED -> 59;
             default -> 1;
         };
     }

@@ -10,7 +10,6 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,11 +28,6 @@ record World(
         int faults,
         boolean isGivenUp,
         String wrong) {
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(nodes, faults, open.size(), state.decisions(), state.epochs());
-    }
 
     GuestState guest() {
         return state.guests().get("db");
