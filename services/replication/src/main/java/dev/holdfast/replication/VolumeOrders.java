@@ -28,6 +28,7 @@ import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,7 +67,8 @@ final class VolumeOrders {
                 new Promotion.Command(order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum()));
         Promotion.Outcome outcome = order.mirror() == null
                 ? new Promotion(driver, gate).run(command)
-                : new MirrorPromotion(new MirrorStore(driver, order.storageName()), gate).run(command, order.mirror());
+                : new MirrorPromotion(new MirrorStore(driver, order.storageName()), gate)
+                        .run(command, order.mirror(), Duration.ZERO.equals(order.dataLoss()));
         return switch (outcome) {
             case Promotion.Outcome.Promoted promoted -> new ReplicaReport.ReplicaPromoted(
                     order.guest(), node, incarnation, order.epoch(), promoted.snapshot().snapshot());

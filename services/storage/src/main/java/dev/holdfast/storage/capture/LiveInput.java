@@ -82,7 +82,7 @@ public final class LiveInput implements AutoCloseable {
     }
 
     /** Where data begins, at that offset or behind it; {@link Long#MAX_VALUE} if there is only a hole up to the end. */
-    long nextData(long offset) throws IOException {
+    public long nextData(long offset) throws IOException {
         return calls.nextData(descriptor, offset, path);
     }
 

@@ -40,7 +40,7 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         Durable.createDirectory(folder());
         Files.createDirectory(log(epoch, generation));
         Durable.sync(folder());
-        return new WriteLog(log(epoch, generation));
+        return new WriteLog(log(epoch, generation), new LogRoom(driver));
     }
 
     /** Reads what that generation adds to a snapshot of its run. */
@@ -62,6 +62,7 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         // A snapshot whose cut never came is newer than every acknowledged write.
         if (promoted.epoch() == mirror.epoch()
                 && promoted.sequence() <= WriteLog.segments(log).last()) {
+            LogRoom.requireToReplay(log, reader(mirror.generation(), promoted), driver.livePath(volume));
             note(REPLAYED, epoch);
             try (VolumeWriter writer = new VolumeWriter(driver.livePath(volume))) {
                 reader(mirror.generation(), promoted).replay(writer);
@@ -70,6 +71,11 @@ public record MirrorStore(VolumeDriver driver, String volume) {
             }
         }
         Durable.replace(applied, new byte[0]);
+    }
+
+    /** The most room that a promotion needs to replay a log. */
+    public long roomToReplay() {
+        return LogRoom.toReplay(folder());
     }
 
     /** Whether the promotion of that epoch has replayed a log. */

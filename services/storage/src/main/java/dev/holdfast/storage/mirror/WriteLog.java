@@ -19,16 +19,15 @@ public final class WriteLog implements Closeable {
 
     /** Of all segments that no replica has replaced yet. */
     private static final long MOST_BYTES = 16L << 30;
-    /** Left for the replicas that shorten the log. */
-    private static final long RESERVE = 64L << 20;
     /** So that no flush has much to do. */
-    private static final long SYNC_EVERY = 8L << 20;
+    private static final long SYNC_EVERY = LogRoom.ASKS_EVERY;
 
     private static final long HEADER_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
     /** Written ahead of small changes: a flush that makes no file longer spares the file system's own journal. */
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(512 << 10);
 
     private final Path folder;
+    private final LogRoom room;
     private FileChannel segment;
     private long end;
     private long zeroed;
@@ -37,8 +36,9 @@ public final class WriteLog implements Closeable {
     private long notedAt;
     private long unchecked;
 
-    WriteLog(Path folder) throws IOException {
+    WriteLog(Path folder, LogRoom room) throws IOException {
         this.folder = folder;
+        this.room = room;
         requireRoom();
     }
 
@@ -102,13 +102,8 @@ public final class WriteLog implements Closeable {
     }
 
     private void requireRoom() throws IOException {
-        if (folder.toFile().getUsableSpace() < RESERVE) {
-            throw new IOException("its disk is full");
-        }
-        if (FileTree.children(folder).stream()
-                        .mapToLong(file -> file.toFile().length())
-                        .sum()
-                > MOST_BYTES) {
+        room.requireToGrow();
+        if (LogRoom.bytes(folder.toFile()) > MOST_BYTES) {
             throw new IOException(
                     "the machine wrote more than " + ByteSizeText.of(MOST_BYTES) + " since its last replica");
         }

@@ -7,9 +7,16 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Replays a {@link WriteLog} onto the files of a snapshot. The log may still grow. */
 public final class WriteLogReader {
+    private interface Sink {
+        void take(Change change) throws IOException;
+    }
+
     private final Path folder;
     private final Change change = new Change();
     private long segment;
@@ -26,16 +33,31 @@ public final class WriteLogReader {
      * @throws Change.Damaged if anything that was durable is missing
      */
     public long replay(VolumeWriter volume) throws IOException {
+        return read(volume::apply);
+    }
+
+    /** Reads to the end, and returns the blocks to which a replay would write data, by file. */
+    Map<String, BitSet> blocksWithData() throws IOException {
+        Map<String, BitSet> blocks = new HashMap<>();
+        read(each -> {
+            if (each.kind() == Change.Kind.WRITE) {
+                each.noteIn(blocks);
+            }
+        });
+        return blocks;
+    }
+
+    private long read(Sink sink) throws IOException {
         long bytes = 0;
         long before;
         do {
             before = segment;
-            bytes += replaySegment(volume);
+            bytes += readSegment(sink);
         } while (segment > before);
         return bytes;
     }
 
-    private long replaySegment(VolumeWriter volume) throws IOException {
+    private long readSegment(Sink sink) throws IOException {
         Path file = folder.resolve(Long.toString(segment));
         if (file.toFile().length() < WriteLog.HEADER) {
             throw new Change.Damaged(file + " is missing");
@@ -52,7 +74,7 @@ public final class WriteLogReader {
                     position = WriteLog.HEADER;
                     return bytes;
                 }
-                volume.apply(change);
+                sink.take(change);
                 position += change.size();
             }
             if (!hasHeader || position < durable) {

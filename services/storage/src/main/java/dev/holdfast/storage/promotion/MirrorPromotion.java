@@ -13,22 +13,27 @@ public record MirrorPromotion(MirrorStore store, VolumeGate gate) {
     private static final Set<VolumeRefusal.Reason> HOPELESS =
             Set.of(VolumeRefusal.Reason.NO_REPLICA, VolumeRefusal.Reason.TOO_OLD);
 
-    /** A refusal begins with {@link Mirror#UNUSABLE} if another try would end alike. */
-    public Promotion.Outcome run(Promotion.Command command, Mirror mirror) {
+    /**
+     * A refusal begins with {@link Mirror#UNUSABLE} if another try would end alike.
+     *
+     * @param isOfLastRun false if a later run has written what the mirror lacks
+     */
+    public Promotion.Outcome run(Promotion.Command command, Mirror mirror, boolean isOfLastRun) {
         try {
-            Promotion.Outcome outcome = promote(command, mirror);
+            Promotion.Outcome outcome = promote(command, mirror, isOfLastRun);
             return outcome instanceof Promotion.Outcome.Refused(VolumeRefusal refusal)
                             && HOPELESS.contains(refusal.reason())
                     ? refused(refusal.reason(), Mirror.UNUSABLE + refusal.detail())
                     : outcome;
         } catch (IOException failed) {
             return refused(
-                    VolumeRefusal.Reason.IO,
+                    failed instanceof Failure.NoSpace ? VolumeRefusal.Reason.NO_SPACE : VolumeRefusal.Reason.IO,
                     (failed instanceof Change.Damaged ? Mirror.UNUSABLE : "") + Failure.describe(failed));
         }
     }
 
-    private Promotion.Outcome promote(Promotion.Command command, Mirror mirror) throws IOException {
+    private Promotion.Outcome promote(Promotion.Command command, Mirror mirror, boolean isOfLastRun)
+            throws IOException {
         Promotion promotion = new Promotion(store.driver(), gate);
         // Otherwise the order is read again, and a machine may have written to the volume.
         boolean isFirst = !promotion.wasDone(command)
@@ -36,7 +41,11 @@ public record MirrorPromotion(MirrorStore store, VolumeGate gate) {
                         .origin(store.volume())
                         .filter(made -> made.epoch() >= command.epoch())
                         .isEmpty();
-        if (isFirst && store.lastMigration() >= mirror.epoch() && store.lastMigration() < command.epoch()) {
+        // After a later run the volume may be that run's, whatever migration was noted before it.
+        if (isFirst
+                && isOfLastRun
+                && store.lastMigration() >= mirror.epoch()
+                && store.lastMigration() < command.epoch()) {
             new Discard(store, gate).run(command.floor());
         }
         Promotion.Outcome outcome = promotion.run(command);

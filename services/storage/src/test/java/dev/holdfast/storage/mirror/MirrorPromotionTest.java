@@ -125,6 +125,7 @@ class MirrorPromotionTest {
                                 Store.LIFE, node.floors, (_, _) -> true, _ -> Optional.ofNullable(user), Steps.NONE))
                 .run(
                         new Promotion.Command(Store.GUEST, 3, Store.LIFE, Optional.of(base)),
-                        new Mirror(1, generation, Mirror.Stage.IN_SYNC, "b", base, null, 9));
+                        new Mirror(1, generation, Mirror.Stage.IN_SYNC, "b", base, null, 9),
+                        true);
     }
 }

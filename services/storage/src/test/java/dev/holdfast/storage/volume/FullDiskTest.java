@@ -2,7 +2,6 @@ package dev.holdfast.storage.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.storage.directory.Store;
@@ -232,24 +231,5 @@ class FullDiskTest {
 
         @Override
         public void close() {}
-    }
-
-    /** A file system of a few megabytes; needs the right to mount. */
-    private record SmallDisk(Path folder) implements AutoCloseable {
-
-        static SmallDisk mount(Path folder, String size) throws Exception {
-            Process mount = new ProcessBuilder(
-                            "mount", "-t", "tmpfs", "-o", "size=" + size, "holdfast-test", folder.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String said = new String(mount.getInputStream().readAllBytes());
-            assumeTrue(mount.waitFor() == 0, "a small file system cannot be mounted here: " + said);
-            return new SmallDisk(folder);
-        }
-
-        @Override
-        public void close() throws IOException {
-            new ProcessBuilder("umount", folder.toString()).inheritIO().start().onExit().join();
-        }
     }
 }
