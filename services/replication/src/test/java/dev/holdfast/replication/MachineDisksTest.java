@@ -7,12 +7,18 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.QuorumDrive;
+import dev.holdfast.replication.mirror.DiskRelay;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.mirror.Change;
+import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.mirror.WriteLog;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.StoredSnapshot;
@@ -28,8 +34,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +105,7 @@ class MachineDisksTest {
     }
 
     private String drive(int number, String file) {
-        return "if=none,id=disk%d,format=raw,file=%s,cache=writeback,aio=threads,discard=unmap"
+        return "if=none,id=disk%d,node-name=raw-disk%1$d,format=raw,file=%2$s,cache=writeback,aio=threads,discard=unmap"
                 .formatted(number, store.live().resolve(file));
     }
 
@@ -199,6 +207,47 @@ class MachineDisksTest {
         write(0, "write -P 5 63M 1M");
         stopInOrder();
         assertIsWhole((SnapshotOutcome.Taken) store.trySnapshot(1, 3));
+    }
+
+    @Test
+    void underAMirrorZeroesFreeRoomEverywhereAndATrimMakesNoSnapshotReadHoles() throws Exception {
+        Store target = Store.open(folder.resolve("b"));
+        MirrorStore mirror = new MirrorStore(target.driver, Store.GUEST);
+        Path disk = store.live().resolve("data.raw");
+        write(2, "write -P 7 0 17M");
+        StoredSnapshot first = target.receiveWhole(store.stream(Optional.empty(), taken(1).snapshot().id()));
+        try (WriteLog log = mirror.begin(1, 1);
+                DiskRelay _ = new DiskRelay(sockets, Map.of("data", new DiskRelay.Export("data.raw", 2048L * MIB)), logIn(log))) {
+            log.append(new Change().set(Change.Kind.CUT, 1));
+            new QuorumDrive(machine, "disk2", disk).attach(sockets.relay(), "data");
+
+            write(2, "discard 0 1G");
+            assertThat(allocatedBytes(disk)).as("quorum drops a discard").isGreaterThanOrEqualTo(17 * MIB);
+            write(2, "write -z -u 1M 16M");
+            assertThat(allocatedBytes(disk)).as("on the owner").isBetween((long) MIB, 2L * MIB);
+
+            long before = bytesReadByQemu();
+            assertIsWhole(taken(2));
+            assertThat(bytesReadByQemu() - before).isLessThan(8 * MIB);
+        }
+        target.promote(2);
+        mirror.complete(new Mirror(1, 1, Mirror.Stage.IN_SYNC, "b", first.snapshot(), null, 1), first.snapshot(), 2);
+        assertThat(allocatedBytes(target.live().resolve("data.raw"))).as("on the mirror").isBetween((long) MIB, 2L * MIB);
+    }
+
+    private static BiConsumer<Change, Runnable> logIn(WriteLog log) {
+        return (change, done) -> {
+            try {
+                log.append(change);
+                done.run();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        };
+    }
+
+    private long bytesReadByQemu() throws IOException {
+        return Long.parseLong(Files.readAllLines(Path.of("/proc/" + qemu.pid() + "/io")).getFirst().split(" ")[1]);
     }
 
     private void stopInOrder() throws IOException {

@@ -7,6 +7,9 @@ import java.nio.file.Path;
  * Puts QEMU's driver quorum below a running drive, and takes it out again. With it, a write or flush is done only when the file
  * and the relay both have done it (rule M1); reads go to the file. Each can be repeated after a cut at any step, and leaves the
  * relay out for a moment.
+ *
+ * <p>That driver passes on zeroes that may unmap, and drops discards (block/quorum.c of QEMU). The drivers that give a discard to two
+ * children, the job mirror and blklogwrites, write to one after the other, which would slow every commit.
  */
 public record QuorumDrive(MonitorDialog qemu, String device, Path file) {
     /** The name of a drive's topmost node, which keeps the dirty bitmaps. */

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -24,24 +23,22 @@ import org.slf4j.LoggerFactory;
 public final class DiskRelay implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRelay.class);
 
-    private static final long GREETING_MAGIC = 0x4e42444d41474943L;
-    private static final long OPTION_MAGIC = 0x49484156454f5054L;
-    private static final long OPTION_REPLY_MAGIC = 0x3e889045565a9L;
     private static final int REQUEST_MAGIC = 0x25609513;
     private static final int REPLY_MAGIC = 0x67446698;
-    private static final short FIXED_WITHOUT_ZEROES = 3;
-    private static final int EXPORT_NAME = 1;
-    private static final int UNSUPPORTED = 0x80000001;
-    private static final int LONGEST_OPTION = 8192;
-    /** It has flags, and takes flushes and zeroes. Without FUA, QEMU flushes instead. */
-    private static final short ABILITIES = 1 | 4 | 64;
+    private static final int CHUNK_MAGIC = 0x668e33ef;
+
+    /** Flags and type of a structured reply that has one chunk. */
+    private static final int STATUS_AND_DONE = 0x10005;
+
+    private static final int ERROR_AND_DONE = 0x18001;
+    private static final int HOLE_OF_ZEROS = 3;
 
     private static final int WRITE = 1;
     private static final int DISCONNECT = 2;
     private static final int FLUSH = 3;
     private static final int WRITE_ZEROES = 6;
+    private static final int BLOCK_STATUS = 7;
     private static final int EIO = 5;
-    private static final int SECTOR = 512;
 
     /** One disk; its file is named from the volume on. */
     public record Export(String file, long bytes) {}
@@ -75,7 +72,7 @@ public final class DiskRelay implements Closeable {
     private void serve(SocketChannel qemu) {
         try (qemu) {
             DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(qemu), 32 << 10));
-            Export disk = negotiate(in, qemu);
+            Export disk = new RelayHandshake(in, qemu).choose(exports);
             Change change = new Change();
             boolean goesOn = true;
             while (goesOn) {
@@ -88,37 +85,6 @@ public final class DiskRelay implements Closeable {
         }
     }
 
-    private Export negotiate(DataInputStream in, SocketChannel qemu) throws IOException {
-        qemu.write(ByteBuffer.allocate(18)
-                .putLong(GREETING_MAGIC)
-                .putLong(OPTION_MAGIC)
-                .putShort(FIXED_WITHOUT_ZEROES)
-                .flip());
-        in.readInt();
-        while (in.readLong() == OPTION_MAGIC) {
-            int option = in.readInt();
-            Export disk = exports.get(
-                    new String(in.readNBytes(Math.clamp(in.readInt(), 0, LONGEST_OPTION)), StandardCharsets.UTF_8));
-            if (option == EXPORT_NAME && disk == null) {
-                break;
-            }
-            if (option == EXPORT_NAME) {
-                qemu.write(ByteBuffer.allocate(10)
-                        .putLong(Math.ceilDiv(disk.bytes(), SECTOR) * SECTOR)
-                        .putShort(ABILITIES)
-                        .flip());
-                return disk;
-            }
-            qemu.write(ByteBuffer.allocate(20)
-                    .putLong(OPTION_REPLY_MAGIC)
-                    .putInt(option)
-                    .putInt(UNSUPPORTED)
-                    .putInt(0)
-                    .flip());
-        }
-        throw new IOException("it asks for no disk of this run");
-    }
-
     /** False if no more follow. */
     private boolean request(DataInputStream in, SocketChannel qemu, Export disk, Change change) throws IOException {
         in.readShort();
@@ -126,10 +92,11 @@ public final class DiskRelay implements Closeable {
         long cookie = in.readLong();
         long offset = in.readLong();
         long end = offset + Integer.toUnsignedLong(in.readInt());
-        if (type == DISCONNECT || offset < 0 || offset > end || end >= disk.bytes() + SECTOR) {
+        if (type == DISCONNECT || offset < 0 || offset > end || end >= disk.bytes() + RelayHandshake.SECTOR) {
             return false;
         }
-        Runnable done = () -> reply(qemu, cookie, 0);
+        Runnable done = () -> reply(
+                qemu, ByteBuffer.allocate(16).putInt(REPLY_MAGIC).putInt(0).putLong(cookie));
         switch (type) {
             case WRITE -> {
                 for (; end - offset > Change.MOST_DATA; offset += Change.MOST_DATA) {
@@ -140,19 +107,31 @@ public final class DiskRelay implements Closeable {
             case WRITE_ZEROES ->
                 changes.accept(change.set(Change.Kind.ZERO, disk.file(), offset, end - offset, in), done);
             case FLUSH -> changes.accept(change.set(Change.Kind.FLUSH, 0), done);
+            // A copy skips only what both children call zeros. With this answer the local file decides.
+            case BLOCK_STATUS ->
+                reply(
+                        qemu,
+                        chunk(STATUS_AND_DONE, cookie, 12)
+                                .putInt(RelayHandshake.ALLOCATION)
+                                .putInt((int) (end - offset))
+                                .putInt(HOLE_OF_ZEROS));
             // A read comes only when the local file has failed it.
-            default -> reply(qemu, cookie, EIO);
+            default -> reply(qemu, chunk(ERROR_AND_DONE, cookie, 6).putInt(EIO).putShort((short) 0));
         }
         return true;
     }
 
-    private static void reply(SocketChannel qemu, long cookie, int error) {
+    private static ByteBuffer chunk(int flagsAndType, long cookie, int length) {
+        return ByteBuffer.allocate(20 + length)
+                .putInt(CHUNK_MAGIC)
+                .putInt(flagsAndType)
+                .putLong(cookie)
+                .putInt(length);
+    }
+
+    private static void reply(SocketChannel qemu, ByteBuffer reply) {
         try {
-            qemu.write(ByteBuffer.allocate(16)
-                    .putInt(REPLY_MAGIC)
-                    .putInt(error)
-                    .putLong(cookie)
-                    .flip());
+            qemu.write(reply.flip());
         } catch (IOException ended) {
             LOG.debug("QEMU left the relay: {}", ended.toString());
         }
