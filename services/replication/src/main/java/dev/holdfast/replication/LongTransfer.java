@@ -3,7 +3,9 @@ package dev.holdfast.replication;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
+import dev.holdfast.storage.volume.SnapshotRequest;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,6 +35,15 @@ final class LongTransfer implements Consumer<Progress> {
         this.reports = reports;
         this.clock = clock;
         this.next = clock.get().plus(Progress.LONG);
+    }
+
+    /** The reading of a machine's disks for a snapshot is reported as a transfer to its own node. That snapshot has no id yet. */
+    static SnapshotRequest.Reading ofReading(
+            String guest, Owner owner, long epoch, long sequence, Consumer<ReplicaReport> reports, Supplier<Duration> clock) {
+        Duration begun = clock.get();
+        Snapshot snapshot = new Snapshot("", epoch, sequence, begun, owner.node(), owner.incarnation());
+        LongTransfer reported = new LongTransfer(guest, owner, owner.node(), snapshot, reports, clock);
+        return (bytes, total) -> reported.accept(new Progress(bytes, clock.get().minus(begun), OptionalLong.of(total)));
     }
 
     @Override

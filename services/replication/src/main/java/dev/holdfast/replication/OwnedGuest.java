@@ -240,7 +240,8 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
             outcome = driver.snapshot(new SnapshotRequest(
                     volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock,
                     new CheckedPause(pause, () -> damage().isEmpty()),
-                    paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null));
+                    paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null,
+                    LongTransfer.ofReading(start.guest(), owner, start.epoch(), sequence, reports, clock)));
         } catch (IOException | RuntimeException unreadable) {
             // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
             dropped(Duration.ZERO, Failure.describe(unreadable), command);

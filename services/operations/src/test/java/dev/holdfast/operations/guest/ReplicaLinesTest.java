@@ -3,6 +3,9 @@ package dev.holdfast.operations.guest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
@@ -25,10 +28,12 @@ import dev.holdfast.view.overview.BranchLines;
 import dev.holdfast.view.overview.ClusterLines;
 import dev.holdfast.view.overview.CopyLine;
 import dev.holdfast.view.overview.CopyLines;
+import dev.holdfast.view.overview.DiskReadings;
 import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.overview.TransfersUnderWay;
 import dev.holdfast.view.read.LastBeats;
+import dev.holdfast.view.read.Notice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +142,40 @@ class ReplicaLinesTest {
     void aTransferOfWhichNothingWasHeardForLongIsNotShown() {
         assertThat(copies(OutputFormat.TSV, guest(null), underWay("b", 0, NOW.minusSeconds(21))).get(1))
                 .doesNotContain("for 6.0 s");
+    }
+
+    @Test
+    void statusSaysHowLongTheDisksOfAMachineAreStillRead() {
+        GuestState guest = machineWithoutReplica();
+        TransferUnderWay reading = underWay("a", 33 << 20, NOW.minusSeconds(3));
+        ReplicaReport dropped = new ReplicaReport.SnapshotDropped("db", "a", LIFE, 7, 0, "no room", null, null);
+
+        assertThat(readings(guest, reading)).singleElement().asString()
+                .contains("a reads the disks of db whole (3.0 MiB of 33 MiB), which takes about 1 m more");
+        assertThat(readings(guest, reading, dropped)).isEmpty();
+        assertThat(readings(guest, underWay("a", 33 << 20, NOW.minusSeconds(21)))).isEmpty();
+        assertThat(readings(guest, underWay("b", 33 << 20, NOW.minusSeconds(3)))).isEmpty();
+    }
+
+    private static List<Notice> readings(GuestState guest, ReplicaReport... reports) {
+        return DiskReadings.notices(overview(guest), () -> TransfersUnderWay.of(List.of(reports)));
+    }
+
+    private static GuestState machineWithoutReplica() {
+        GuestState running = guest(null);
+        MachineSpec machine = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 1L << 30)
+                .set(MachineSpec::disks, List.of(MachineDisk.builder().set(MachineDisk::file, "system.raw").build()))
+                .build();
+        GuestSpec spec = GuestSpec.builder()
+                .set(GuestSpec::name, "db")
+                .set(GuestSpec::port, 80)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
+                .set(GuestSpec::machine, machine)
+                .build();
+        return new GuestState(
+                "db", spec, RequestedState.STARTED, false, running.phase(), running.runners(), List.of(), running.lastWriter(),
+                Map.of(), List.of("a"), null, Map.of(), null, null, 0, Attempts.NONE, null, null, false, Replication.NONE);
     }
 
     private static TransferUnderWay underWay(String target, long total, Duration at) {

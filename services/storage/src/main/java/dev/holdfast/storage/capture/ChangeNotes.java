@@ -3,6 +3,7 @@ package dev.holdfast.storage.capture;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.TrackedDisks;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
@@ -13,17 +14,26 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Remembers in which blocks a live image that nobody writes to differs from a snapshot, so that the next one need not read all of
- * it. A note counts while the file has the same inode, size and mtime, and only until the host boots again: a power cut may keep
- * written data and lose its mtime.
+ * it. A note counts while the file has the same inode, size and mtime.
+ *
+ * <p>A power cut may keep written data and lose its mtime. So a note of an earlier boot counts only if the volume was {@link #close
+ * closed} all the time between: a file says so, and each start renames it, durably, before the machine can write.
  */
 public record ChangeNotes(VolumeLayout layout) {
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final String NOTE = ".note";
+    private static final String CLOSED = "closed";
+
+    /** With the id of the boot in which a closed volume was opened. */
+    private static final String OPENED = "opened-";
+
     private static final Pattern MARK = Pattern.compile("\\d{1,18}-\\d{1,18}");
 
     /** The live file as it is now. */
@@ -44,7 +54,11 @@ public record ChangeNotes(VolumeLayout layout) {
 
     /** @param changed blocks, by the mark of a snapshot; other marks are left out */
     public void write(LiveFile file, Map<String, BitSet> changed) throws IOException {
-        StringBuilder note = new StringBuilder(identity(file));
+        // The note may outlast a power cut, so what it describes has to.
+        try (LiveInput input = LiveInput.open(layout.live(), file.path())) {
+            input.sync();
+        }
+        StringBuilder note = new StringBuilder(boot() + " " + identity(file));
         changed.forEach((mark, blocks) -> {
             if (MARK.matcher(mark).matches()) {
                 note.append('\n')
@@ -61,7 +75,7 @@ public record ChangeNotes(VolumeLayout layout) {
     public Map<String, BitSet> read(String image) throws IOException {
         List<String> lines =
                 Files.exists(place(image)) ? Files.readAllLines(place(image), StandardCharsets.ISO_8859_1) : List.of();
-        if (lines.isEmpty() || !lines.getFirst().equals(identity(describe(image)))) {
+        if (lines.isEmpty() || !counts(lines.getFirst(), image)) {
             return Map.of();
         }
         return lines.stream()
@@ -72,13 +86,56 @@ public record ChangeNotes(VolumeLayout layout) {
                         words -> BitSet.valueOf(Base64.getDecoder().decode(words[1]))));
     }
 
+    private boolean counts(String heading, String image) throws IOException {
+        return (heading.startsWith(boot() + " ")
+                        || Files.exists(layout.changes().resolve(CLOSED))
+                        || Files.exists(layout.changes().resolve(OPENED + boot())))
+                && heading.endsWith(" " + identity(describe(image)));
+    }
+
+    /** Nothing writes to the volume until {@link #open}. The notes that count now outlast a reboot. */
+    public void close() throws IOException {
+        Path closed = layout.changes().resolve(CLOSED);
+        if (Files.notExists(layout.changes()) || Files.exists(closed)) {
+            return;
+        }
+        for (Path note : filesBy(name -> name.endsWith(NOTE))) {
+            String name = note.getFileName().toString();
+            String image = name.substring(0, name.length() - NOTE.length());
+            if (Files.notExists(layout.live().resolve(image)) || read(image).isEmpty()) {
+                Files.delete(note);
+            }
+        }
+        Durable.sync(layout.changes());
+        Durable.replace(closed, new byte[0]);
+        for (Path opened : filesBy(name -> name.startsWith(OPENED) && !name.endsWith(NOTE))) {
+            Files.delete(opened);
+        }
+    }
+
+    /** To be called before a machine is started. It needs no room. */
+    public void open() throws IOException {
+        if (Files.exists(layout.changes().resolve(CLOSED))) {
+            Durable.rename(layout.changes().resolve(CLOSED), layout.changes().resolve(OPENED + boot()));
+        }
+    }
+
+    private List<Path> filesBy(Predicate<String> name) throws IOException {
+        return FileTree.children(layout.changes()).stream()
+                .filter(file -> name.test(file.getFileName().toString()))
+                .toList();
+    }
+
     private Path place(String image) {
-        return layout.changes().resolve(image + ".note");
+        return layout.changes().resolve(image + NOTE);
+    }
+
+    private static String boot() throws IOException {
+        return Files.readString(BOOT_ID).strip();
     }
 
     /** Without the ctime, which each start changes by giving the disks to the machine's user. */
-    private static String identity(LiveFile file) throws IOException {
-        return Files.readString(BOOT_ID).strip() + " " + file.inode() + " " + file.size() + " "
-                + file.attributes().mtime();
+    private static String identity(LiveFile file) {
+        return file.inode() + " " + file.size() + " " + file.attributes().mtime();
     }
 }

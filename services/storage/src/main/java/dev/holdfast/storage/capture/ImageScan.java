@@ -1,5 +1,6 @@
 package dev.holdfast.storage.capture;
 
+import dev.holdfast.host.file.FileCalls;
 import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
@@ -49,6 +50,17 @@ public record ImageScan(Image from, BitSet stale) {
                 }
                 block = next(after, count);
             }
+        }
+    }
+
+    /** About how much data it reads. */
+    public long bytes(Path live) throws IOException {
+        if (stale != null) {
+            return (long) stale.cardinality() * Blocks.BLOCK;
+        }
+        try (FileCalls calls = new FileCalls()) {
+            return calls.status(FileCalls.ABSOLUTE, LiveInput.absolute(live.resolve(from.path())))
+                    .held();
         }
     }
 

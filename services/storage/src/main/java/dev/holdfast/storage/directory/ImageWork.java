@@ -7,6 +7,7 @@ import dev.holdfast.storage.capture.ImageScan;
 import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.image.ImageWriter;
+import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.Manifest;
 import dev.holdfast.storage.manifest.Stored;
@@ -18,11 +19,13 @@ import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.TrackedDisks;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +58,9 @@ final class ImageWork {
     private final Map<String, String> since = new HashMap<>();
     private final List<LiveFile> atRest = new ArrayList<>();
     private long askedAt = System.nanoTime();
+    private SnapshotRequest.Reading reading;
+    private long bytesRead;
+    private long bytesToRead;
 
     /** @param disks null if no machine runs */
     ImageWork(GuestVolume volume, Optional<Stored> base, RunningDisks disks, Steps steps) {
@@ -85,20 +91,30 @@ final class ImageWork {
         }
         Instant begun = Instant.now();
         LiveTree tree = LiveTree.read(volume.layout.live(), PauseLimit.none());
+        Map<LiveFile, Tracking> disks = new LinkedHashMap<>();
+        Map<LiveFile, ImageScan> files = new LinkedHashMap<>();
         for (LiveFile file : tree.files().values()) {
             if (!Image.isName(file.path()) || tree.links().containsValue(file.path())) {
                 continue;
             }
             if (machine != null && machine.files().contains(file.path())) {
-                draftDisk(file);
+                disks.put(file, tracking(file));
+                bytesToRead += disks.get(file).scan().bytes(volume.layout.live());
             } else if (before.contains(file.path()) || file.size() >= LARGE) {
-                draftFile(file, begun);
+                files.put(file, scanOf(file));
+                bytesToRead += files.get(file).bytes(volume.layout.live());
             }
+        }
+        reading = request.reading();
+        for (var disk : disks.entrySet()) {
+            draftDisk(disk.getKey(), disk.getValue());
+        }
+        for (var file : files.entrySet()) {
+            draftFile(file.getKey(), file.getValue(), begun);
         }
     }
 
-    private void draftDisk(LiveFile file) throws IOException {
-        Tracking tracking = tracking(file);
+    private void draftDisk(LiveFile file, Tracking tracking) throws IOException {
         Image draft = read(notes.describe(file.path()), tracking.scan());
         // If this snapshot fails, the next one goes on from here.
         volume.track(file.path(), new Tracking(tracking.mark(), new ImageScan(draft, new BitSet())));
@@ -106,8 +122,7 @@ final class ImageWork {
         since.put(file.path(), tracking.mark());
     }
 
-    private void draftFile(LiveFile file, Instant begun) throws IOException {
-        ImageScan scan = scanOf(file);
+    private void draftFile(LiveFile file, ImageScan scan, Instant begun) throws IOException {
         drafts.put(file.path(), read(file, scan));
         if (notes.describe(file.path()).ctime() != file.ctime()) {
             throw new IOException(
@@ -164,10 +179,19 @@ final class ImageWork {
         try (ImageWriter writer = new ImageWriter(volume.images, scan.from(), steps)) {
             scan.read(volume.layout.live(), file.size(), (block, bytes) -> {
                 requireMachine();
+                count(bytes);
                 writer.put(block, bytes);
             });
             return writer.finish(file.attributes(), file.size());
         }
+    }
+
+    /** Holes come as zeros, and are not in the total. */
+    private void count(ByteBuffer block) {
+        if (!block.equals(ByteBuffer.wrap(Blocks.ZEROS))) {
+            bytesRead += Blocks.BLOCK;
+        }
+        reading.reached(bytesRead, Math.max(bytesRead, bytesToRead));
     }
 
     /** A long reading must not hold the volume of a machine that has ended. */

@@ -1,6 +1,7 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.host.file.Names;
 import dev.holdfast.host.file.Workers;
 import dev.holdfast.storage.capture.Capture;
 import dev.holdfast.storage.capture.ChangeNotes;
@@ -28,6 +29,7 @@ import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.PauseLimit;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -52,14 +54,21 @@ final class LiveAgainstSnapshot {
     private final VolumeLayout layout;
     private final ImageStore images;
     private final Stored stored;
+    private final List<String> mirrored;
 
-    LiveAgainstSnapshot(VolumeLayout layout, ImageStore images, Stored stored) {
+    /** @param mirrored files and folders that count as equal, if the snapshot has them: a mirror holds what was written to them */
+    LiveAgainstSnapshot(VolumeLayout layout, ImageStore images, Stored stored, Set<String> mirrored) {
+        this.mirrored = mirrored.stream()
+                .map(path -> Names.of(path.getBytes(StandardCharsets.UTF_8)))
+                .filter(path -> stored.manifest().entries().stream().anyMatch(entry -> entry.path().equals(path)))
+                .toList();
         this.images = images;
         this.layout = layout;
         this.stored = stored;
     }
 
-    Divergence compare(LiveTree live) throws IOException {
+    Divergence compare(LiveTree whole) throws IOException {
+        LiveTree live = whole.without(whole.files().keySet().stream().filter(this::isMirrored).collect(Collectors.toSet()));
         long inImages = 0;
         for (Entry.Image image : stored.manifest().images()) {
             inImages += live.files().containsKey(image.path()) ? changedBytes(image, live.files().get(image.path())) : 0;
@@ -81,6 +90,10 @@ final class LiveAgainstSnapshot {
                 && othersOf(live.others()).equals(othersOf(stored.manifest().entries()));
         return new Divergence(
                 Optional.of(stored.manifest().snapshot().takenAt()), capture.changedBytes() + inImages, same);
+    }
+
+    private boolean isMirrored(String path) {
+        return mirrored.stream().anyMatch(each -> path.equals(each) || path.startsWith(each + "/"));
     }
 
     private long changedBytes(Entry.Image image, LiveFile file) throws IOException {
@@ -116,7 +129,7 @@ final class LiveAgainstSnapshot {
 
     private boolean hasFilesOf(LiveTree live) {
         if (stored.manifest().form() == Form.COMPLETE) {
-            return filesOf(live).equals(filesOf(stored.manifest().entries()));
+            return filesOf(live).equals(filesOf(stored.manifest().entries().stream().filter(entry -> !isMirrored(entry.path())).toList()));
         }
         // Each name is a file of its own there.
         Map<String, RegularFile> files = stored.manifest().filesByPath();

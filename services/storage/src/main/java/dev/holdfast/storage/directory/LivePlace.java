@@ -111,6 +111,7 @@ final class LivePlace {
             throw new FileAlreadyExistsException(layout.live().toString(), null, "another live volume is in place");
         }
         prepare(origin.snapshot());
+        forgetChanges();
         Path clone = layout.prepared().resolve(origin.snapshot());
         Durable.replace(layout.origin(), origin.encode(identity(clone)).getBytes(StandardCharsets.UTF_8));
         steps.reached(Steps.Step.ORIGIN_FILED);
@@ -137,6 +138,10 @@ final class LivePlace {
     }
 
     Divergence divergence(String snapshot) throws IOException {
+        return divergence(snapshot, Set.of());
+    }
+
+    private Divergence divergence(String snapshot, Set<String> mirrored) throws IOException {
         LiveTree live = LiveTree.read(layout.live(), PauseLimit.none());
         Optional<Stored> stored = volume.use(snapshot);
         if (stored.isEmpty()) {
@@ -144,7 +149,7 @@ final class LivePlace {
             return new Divergence(Optional.empty(), bytes, false);
         }
         try {
-            return new LiveAgainstSnapshot(layout, volume.images, stored.get()).compare(live);
+            return new LiveAgainstSnapshot(layout, volume.images, stored.get(), mirrored).compare(live);
         } finally {
             volume.release(snapshot);
         }
@@ -165,6 +170,15 @@ final class LivePlace {
             return false;
         }
         drop(snapshot, volume.imagesOf(snapshot).stream().collect(Collectors.toMap(image -> image, _ -> new BitSet())));
+        return true;
+    }
+
+    /** Deletes live if the snapshot holds all of it but these files and folders, which are not read. */
+    boolean dropMirrored(String snapshot, Set<String> mirrored) throws IOException {
+        if (!divergence(snapshot, mirrored).same()) {
+            return false;
+        }
+        discard();
         return true;
     }
 

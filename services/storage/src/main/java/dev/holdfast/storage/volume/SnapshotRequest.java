@@ -25,7 +25,26 @@ public record SnapshotRequest(
         Supplier<Duration> witnessClock,
         Pause pause,
         Duration maxPause,
-        RunningDisks disks) {
+        RunningDisks disks,
+        Reading reading) {
+
+    /** Hears how far the reading of a machine's disks is. The total is an estimate. */
+    public interface Reading {
+        void reached(long bytes, long total);
+    }
+
+    public SnapshotRequest(
+            String guest,
+            long epoch,
+            long sequence,
+            String owner,
+            Incarnation ownerIncarnation,
+            Supplier<Duration> witnessClock,
+            Pause pause,
+            Duration maxPause,
+            RunningDisks disks) {
+        this(guest, epoch, sequence, owner, ownerIncarnation, witnessClock, pause, maxPause, disks, (_, _) -> { });
+    }
 
     /** Of a guest that is no running virtual machine. */
     public SnapshotRequest(

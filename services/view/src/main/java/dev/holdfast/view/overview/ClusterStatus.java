@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,9 +36,12 @@ public record ClusterStatus(Overview overview, List<Notice> notices) {
             Overview overview = OverviewReader.read(access, !isShort);
             List<Finding> reported = Stream.concat(found(disks).stream(), certificates.join().stream())
                     .toList();
+            List<Notice> readings =
+                    isShort ? List.of() : DiskReadings.notices(overview, () -> TransfersUnderWay.read(access));
             return new ClusterStatus(
                     overview.reporting(reported).with(versions.join()),
-                    Stream.concat(notices.join().stream(), versions.join().notice().stream())
+                    Stream.of(notices.join().stream(), versions.join().notice().stream(), readings.stream())
+                            .flatMap(Function.identity())
                             .toList());
         }
     }

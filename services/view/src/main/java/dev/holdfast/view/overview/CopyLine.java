@@ -64,7 +64,7 @@ public record CopyLine(
                         .filter(transfer -> transfer.node().equals(owner) && isAlive(overview, transfer)));
     }
 
-    private static boolean isAlive(Overview overview, TransferUnderWay transfer) {
+    static boolean isAlive(Overview overview, TransferUnderWay transfer) {
         return overview.clock(transfer.node(), transfer.incarnation())
                 .filter(now -> now.minus(transfer.at()).compareTo(SILENCE) < 0)
                 .isPresent();

@@ -46,6 +46,8 @@ public final class TransfersUnderWay {
             case TransferUnderWay transfer -> newest.put(new Way(transfer.guest(), transfer.target()), transfer);
             case ReplicaReport.Replicated arrived -> newest.remove(new Way(arrived.guest(), arrived.node()));
             case ReplicaReport.ReplicationFailed failed -> newest.remove(new Way(failed.guest(), failed.target()));
+            case ReplicaReport.SnapshotTaken taken -> newest.remove(new Way(taken.guest(), taken.node()));
+            case ReplicaReport.SnapshotDropped dropped -> newest.remove(new Way(dropped.guest(), dropped.node()));
             case ReplicaReport.MigrationReport over -> newest.keySet().removeIf(way -> way.guest().equals(over.guest()));
             default -> { }
         }
