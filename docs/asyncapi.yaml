@@ -293,6 +293,8 @@ channels:
         $ref: '#/components/messages/replica.reports.MirrorReport'
       MigrationReport:
         $ref: '#/components/messages/replica.reports.MigrationReport'
+      Scrubbed:
+        $ref: '#/components/messages/replica.reports.Scrubbed'
     bindings:
       kafka:
         topic: replica.reports
@@ -526,6 +528,7 @@ operations:
       - $ref: '#/channels/replica.reports/messages/DiskSizes'
       - $ref: '#/channels/replica.reports/messages/MirrorReport'
       - $ref: '#/channels/replica.reports/messages/MigrationReport'
+      - $ref: '#/channels/replica.reports/messages/Scrubbed'
   sendClusterEvents:
     action: send
     channel:
@@ -1770,6 +1773,28 @@ components:
             properties:
               ce_type:
                 const: dev.holdfast.MigrationReport
+      payload:
+        $ref: '#/components/schemas/replica.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    replica.reports.Scrubbed:
+      name: Scrubbed
+      title: Scrubbed
+      summary: What a node's scrub has found. Filed when the log says otherwise.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.Scrubbed
       payload:
         $ref: '#/components/schemas/replica.reports-value'
       bindings:
@@ -5963,7 +5988,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
       x-version: 4
-      x-derived-id: 1913111797
+      x-derived-id: 1269844504
       schema:
         type: record
         name: ReplicaReportsValue
@@ -6743,12 +6768,53 @@ components:
                       - string
                     doc: 'Why it failed. Null: it has not.'
                     default: null
+              - type: record
+                name: Scrubbed
+                doc: What a node's scrub has found. Filed when the log says otherwise.
+                fields:
+                  - name: guest
+                    type: string
+                    doc: Name of the guest; equal to the record's key.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The life of the node that checked.
+                  - name: check
+                    type:
+                      type: record
+                      name: CopyCheck
+                      doc: What the scrub of one node knows of a guest's data there.
+                      fields:
+                        - name: node
+                          type: string
+                          doc: Name of the node.
+                        - name: live
+                          type: boolean
+                          doc: 'True: of the disks that its machine runs on. False: of the node''s snapshots, standby files
+                            and write log.'
+                        - name: provenAt
+                          type:
+                            - 'null'
+                            - type: long
+                              logicalType: timestamp-millis
+                          doc: 'When the last pass began that left no damage, on the node''s own wall clock. Null: there was
+                            none.'
+                          default: null
+                        - name: healed
+                          type: long
+                          doc: Blocks and files that all passes have healed.
+                        - name: damage
+                          type:
+                            - 'null'
+                            - string
+                          doc: 'The first damage that could not be healed, for people. Null: none is known.'
+                          default: null
+                    doc: What it knows now.
             doc: 'What is said: one of the records this topic carries.'
     cluster.events-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1474872000
+      x-derived-id: 1163342362
       schema:
         type: record
         name: ClusterEventsValue
@@ -11110,13 +11176,42 @@ components:
                           - name: reason
                             type: string
                             doc: Why not, for people.
+                      - type: record
+                        name: CopyHealed
+                        doc: A scrub has healed a guest's data on that node, or has found earlier damage gone.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: blocks
+                            type: long
+                            doc: 'Blocks and files that it replaced from a good copy. 0: earlier damage is gone.'
+                      - type: record
+                        name: CopyDamaged
+                        doc: A scrub has found damage in a guest's data on that node, and cannot heal it there.
+                        fields:
+                          - name: guest
+                            type: string
+                            doc: Name of the guest.
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: live
+                            type: boolean
+                            doc: Whether it is in a disk that its machine runs on.
+                          - name: damage
+                            type: string
+                            doc: Where it is, for people.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1460168159
+      x-derived-id: 1539964065
       schema:
         type: record
         name: ClusterStateValue
@@ -14182,6 +14277,40 @@ components:
                                   doc: 'Why it could not be deleted. Null: it is not known to have failed.'
                                   default: null
                           doc: What diverged on any node and is kept there, oldest first.
+                        - name: checks
+                          type:
+                            type: array
+                            items:
+                              type: record
+                              name: CopyCheck
+                              doc: What the scrub of one node knows of a guest's data there.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: live
+                                  type: boolean
+                                  doc: 'True: of the disks that its machine runs on. False: of the node''s snapshots, standby
+                                    files and write log.'
+                                - name: provenAt
+                                  type:
+                                    - 'null'
+                                    - type: long
+                                      logicalType: timestamp-millis
+                                  doc: 'When the last pass began that left no damage, on the node''s own wall clock. Null:
+                                    there was none.'
+                                  default: null
+                                - name: healed
+                                  type: long
+                                  doc: Blocks and files that all passes have healed.
+                                - name: damage
+                                  type:
+                                    - 'null'
+                                    - string
+                                  doc: 'The first damage that could not be healed, for people. Null: none is known.'
+                                  default: null
+                          doc: What the scrub of each node reported last.
+                          default: []
                     doc: How its volume is being copied, and what diverged.
                   - name: backups
                     type:
@@ -15012,7 +15141,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1832739040
+      x-derived-id: 1780003250
       schema:
         type: record
         name: AuditJournalValue
@@ -19478,6 +19607,35 @@ components:
                                 - name: reason
                                   type: string
                                   doc: Why not, for people.
+                            - type: record
+                              name: CopyHealed
+                              doc: A scrub has healed a guest's data on that node, or has found earlier damage gone.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: blocks
+                                  type: long
+                                  doc: 'Blocks and files that it replaced from a good copy. 0: earlier damage is gone.'
+                            - type: record
+                              name: CopyDamaged
+                              doc: A scrub has found damage in a guest's data on that node, and cannot heal it there.
+                              fields:
+                                - name: guest
+                                  type: string
+                                  doc: Name of the guest.
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: live
+                                  type: boolean
+                                  doc: Whether it is in a disk that its machine runs on.
+                                - name: damage
+                                  type: string
+                                  doc: Where it is, for people.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -132,7 +132,7 @@ public final class TopicCatalogue {
             List.of("SnapshotTaken", "SnapshotDropped", "Replicated", "ReplicationFailed", "ReplicaPromoted",
                     "PromoteFailed", "SetAsideDone", "SetAsideFailed", "DropAsideDone", "DropAsideFailed",
                     "TransferUnderWay", "BackupUnderWay", "BackupMade", "BackupFailed", "BackupProven", "ProofFailed",
-                    "BackupTimeReached", "DeletionReport", "DiskSizes", "MirrorReport", "MigrationReport"),
+                    "BackupTimeReached", "DeletionReport", "DiskSizes", "MirrorReport", "MigrationReport", "Scrubbed"),
             Duration.ofDays(7),
             byWriter(all(), INPUT_BYTES));
 

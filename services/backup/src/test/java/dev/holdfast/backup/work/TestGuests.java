@@ -23,7 +23,7 @@ import java.util.Set;
 public final class TestGuests {
 
     public static final Incarnation FIRST = new Incarnation(1, 1);
-    static final Snapshot REPLICA = new Snapshot("s5", 3, 5, Duration.ofSeconds(100), "a", FIRST);
+    public static final Snapshot REPLICA = new Snapshot("s5", 3, 5, Duration.ofSeconds(100), "a", FIRST);
 
     private TestGuests() {}
 

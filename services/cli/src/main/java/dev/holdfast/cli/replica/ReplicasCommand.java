@@ -13,6 +13,7 @@ import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.overview.OverviewReader;
 import dev.holdfast.view.overview.TransfersUnderWay;
 import dev.holdfast.view.read.ClusterAccess;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Show the replicas of guests, their age and any divergent branches.",
             "AGE is how far a replica lags behind the newest heartbeat of the guest's node. "
                     + "AGE, LAST SUCCESS and NEXT use that node's clock. SENDING shows a transfer that takes longer than 5 s: its last "
-                    + "reported progress, its speed and its duration.",
+                    + "reported progress, its speed and its duration. PROVEN says when a scrub last found the replica sound.",
             "A divergent branch holds data that was not replicated before another node took over. "
                     + "It is in volumes/GUEST/aside/NAME on the old node, and you can read it without a cluster. "
                     + "Only 'replicas drop' or the guest's replication.keepDivergent deletes it.",
@@ -57,7 +58,7 @@ public final class ReplicasCommand extends Verb implements TopCommand {
     private void show(Overview overview, List<GuestState> guests, TransfersUnderWay transfers) {
         List<BranchLines.Line> branches = BranchLines.of(guests);
         if (!divergent) {
-            screen().list(CopyLines.listing(), CopyLine.of(overview, guests, transfers));
+            screen().list(CopyLines.listing(Instant.now()), CopyLine.of(overview, guests, transfers));
         }
         boolean text = screen().format() == OutputFormat.TEXT;
         if (!divergent && text && !branches.isEmpty()) {

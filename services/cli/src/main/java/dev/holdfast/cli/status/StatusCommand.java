@@ -25,6 +25,7 @@ import dev.holdfast.view.overview.MaskedHealth;
 import dev.holdfast.view.overview.NodeLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.overview.PastOverview;
+import dev.holdfast.view.overview.ScrubLines;
 import dev.holdfast.view.overview.StatusFields;
 import dev.holdfast.view.read.Notice;
 import java.time.Instant;
@@ -142,6 +143,8 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
             screen().line(Wording.here("No guests. './holdfast guest add infra/examples/guest.yaml' adds one."));
         } else {
             screen().list(GuestLines.listing(overview), overview.guests());
+            screen().line("");
+            screen().list(ScrubLines.listing(overview, now), overview.guests());
         }
         if (!backups.guests().isEmpty()) {
             showBackups(backups, width);

@@ -24,7 +24,7 @@ public sealed interface GuestEvent extends Event
                 GuestEvent.RunnerDischarged, GuestEvent.RunnerFound, GuestEvent.GuestAnswering, GuestEvent.GuestUnanswering,
                 GuestEvent.GuestRecovered, GuestEvent.GuestErrored, GuestEvent.ErrorCleared, GuestEvent.LossAccepted,
                 GuestEvent.NeverStarted, GuestEvent.VolumeSetAside, GuestEvent.AsideDropped, BackupEvent, SupervisionEvent,
-                StorageEvent, MirrorEvent {
+                StorageEvent, MirrorEvent, ScrubEvent {
 
     String guest();
 

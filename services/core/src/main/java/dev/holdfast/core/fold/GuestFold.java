@@ -3,6 +3,7 @@ package dev.holdfast.core.fold;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
+import dev.holdfast.core.event.ScrubEvent;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.event.VolumeEvent;
@@ -96,6 +97,7 @@ final class GuestFold {
                     request(edit, RequestedState.IGNORED);
                 }
             }
+            case ScrubEvent _ -> { }
             case MirrorEvent e -> {
                 return MirrorFold.apply(state, edit, e);
             }

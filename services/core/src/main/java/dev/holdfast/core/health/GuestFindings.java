@@ -51,6 +51,7 @@ public final class GuestFindings {
         findings.addAll(SupervisionFindings.of(facts.state(), guest));
         links(guest, findings);
         damage(guest, findings);
+        findings.addAll(ScrubFindings.of(facts.state(), guest));
         copies(guest, findings);
         findings.addAll(BackupFindings.of(facts.state(), guest));
         return findings;

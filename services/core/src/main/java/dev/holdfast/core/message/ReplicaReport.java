@@ -2,6 +2,7 @@ package dev.holdfast.core.message;
 
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.CopyCheck;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -228,6 +229,21 @@ public sealed interface ReplicaReport extends Message {
         @Override
         public String summary() {
             return guest + " on " + node + ": divergent branch " + aside + " not deleted: " + reason;
+        }
+    }
+
+    /** What a node's scrub knows by now. */
+    record Scrubbed(String guest, Incarnation incarnation, CopyCheck check) implements ReplicaReport {
+        @Override
+        public String node() {
+            return check.node();
+        }
+
+        @Override
+        public String summary() {
+            return guest + " on " + node() + ": scrub of its " + (check.live() ? "live disks" : "copy") + ", proven "
+                    + (check.provenAt() == null ? "never" : check.provenAt()) + ", " + check.healed() + " blocks healed"
+                    + (check.damage() == null ? "" : "; " + check.damage());
         }
     }
 

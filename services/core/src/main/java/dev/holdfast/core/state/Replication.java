@@ -2,8 +2,10 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.CopyCheck;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -20,6 +22,7 @@ import java.util.function.UnaryOperator;
  * @param problem why the newest snapshot was dropped, or what its report says went wrong; null if all is well
  * @param targets per target what became of the last transfer
  * @param branches what diverged on any node and is kept there, oldest first, at most {@link #BRANCHES_KEPT}
+ * @param checks what the scrub of each node reported last; that of the live disks begins anew with each run
  */
 public record Replication(
         Hold hold,
@@ -29,7 +32,8 @@ public record Replication(
         int dropped,
         String problem,
         Map<String, Target> targets,
-        List<Branch> branches) {
+        List<Branch> branches,
+        List<CopyCheck> checks) {
 
     /** A branch is a failover that lost data: a guest with more has other problems. The oldest is not listed then. */
     static final int BRANCHES_KEPT = 64;
@@ -92,6 +96,29 @@ public record Replication(
     public Replication {
         targets = Sorted.map(targets);
         branches = List.copyOf(branches);
+        checks = List.copyOf(checks);
+    }
+
+    /** One that no scrub has reported on. */
+    public Replication(
+            Hold hold, Snapshot taken, Duration next, long missed, int dropped, String problem, Map<String, Target> targets,
+            List<Branch> branches) {
+        this(hold, taken, next, missed, dropped, problem, targets, branches, List.of());
+    }
+
+    public CopyCheck check(String node, boolean live) {
+        return checks.stream()
+                .filter(check -> check.node().equals(node) && check.live() == live)
+                .findFirst()
+                .orElse(CopyCheck.never(node, live));
+    }
+
+    public Replication withCheck(CopyCheck check) {
+        List<CopyCheck> all = new ArrayList<>(checks);
+        all.remove(check(check.node(), check.live()));
+        all.add(check);
+        all.sort(Comparator.comparing(CopyCheck::node).thenComparing(CopyCheck::live));
+        return new Replication(hold, taken, next, missed, dropped, problem, targets, branches, all);
     }
 
     public boolean isPaused() {
@@ -99,21 +126,22 @@ public record Replication(
     }
 
     public Replication withHold(Hold other) {
-        return new Replication(other, taken, next, missed, dropped, problem, targets, branches);
+        return new Replication(other, taken, next, missed, dropped, problem, targets, branches, checks);
     }
 
     /** As a new run begins. */
     public Replication anew() {
-        return new Replication(hold, null, null, 0, 0, null, Map.of(), branches);
+        return new Replication(
+                hold, null, null, 0, 0, null, Map.of(), branches, checks.stream().filter(check -> !check.live()).toList());
     }
 
     Replication after(ReplicaReport.SnapshotTaken report) {
         return new Replication(
-                hold, report.snapshot(), report.next(), report.missed(), 0, report.hookFailure(), targets, branches);
+                hold, report.snapshot(), report.next(), report.missed(), 0, report.hookFailure(), targets, branches, checks);
     }
 
     Replication after(ReplicaReport.SnapshotDropped report) {
-        return new Replication(hold, taken, report.next(), missed, dropped + 1, report.reason(), targets, branches);
+        return new Replication(hold, taken, report.next(), missed, dropped + 1, report.reason(), targets, branches, checks);
     }
 
     Replication after(ReplicaReport.ReplicationFailed report) {
@@ -128,7 +156,7 @@ public record Replication(
 
     private Replication withTarget(String node, Target target) {
         return new Replication(
-                hold, taken, next, missed, dropped, problem, Sorted.with(targets, node, target), branches);
+                hold, taken, next, missed, dropped, problem, Sorted.with(targets, node, target), branches, checks);
     }
 
     public Replication withBranch(Branch branch) {
@@ -145,7 +173,8 @@ public record Replication(
     public Replication withoutNode(String node) {
         List<Branch> others = branches.stream().filter(branch -> !branch.node().equals(node)).toList();
         return new Replication(
-                hold, taken, next, missed, dropped, problem, Sorted.without(targets, node), others);
+                hold, taken, next, missed, dropped, problem, Sorted.without(targets, node), others,
+                checks.stream().filter(check -> !check.node().equals(node)).toList());
     }
 
     public Replication withBranches(UnaryOperator<Branch> change) {
@@ -162,7 +191,7 @@ public record Replication(
 
     private Replication withBranches(List<Branch> others) {
         List<Branch> kept = others.subList(Math.max(0, others.size() - BRANCHES_KEPT), others.size());
-        return new Replication(hold, taken, next, missed, dropped, problem, targets, kept);
+        return new Replication(hold, taken, next, missed, dropped, problem, targets, kept, checks);
     }
 
     private List<Branch> without(String node, String aside) {

@@ -77,7 +77,8 @@ public final class SchemaGate {
             case ReplicaReport.DeletionReport _,
                     ReplicaReport.DiskSizes _,
                     ReplicaReport.MirrorReport _,
-                    ReplicaReport.MigrationReport _ -> true;
+                    ReplicaReport.MigrationReport _,
+                    ReplicaReport.Scrubbed _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _, GuestReport.ActionPerformed _ -> true;
             case GuestSpecChange _, GuestReport.VolumeChecked _ -> true;
             default -> body instanceof BackupReport;

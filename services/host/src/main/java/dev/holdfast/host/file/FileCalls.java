@@ -34,6 +34,8 @@ public final class FileCalls extends LinuxCalls {
     /** The generic Linux ABI (x86-64, riscv64), but not that of aarch64. */
     private static final int NOFOLLOW = System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
 
+    private static final int DIRECT = System.getProperty("os.arch").equals("aarch64") ? 0200000 : 040000;
+
     private static final int EMPTY_PATH = 0x1000;
     private static final int SYMLINK_NOFOLLOW = 0x100;
     private static final int BASIC_STATS = 0x7ff;
@@ -127,6 +129,18 @@ public final class FileCalls extends LinuxCalls {
     /** Opens for reading what {@link #PATH} has named: this very file, whatever has its name by now. */
     public int reopen(int descriptor, String path) throws IOException {
         return open(ABSOLUTE, openPath(descriptor), READ | NONBLOCK, path);
+    }
+
+    /** As {@link #reopen}, past the page cache where the file system can do that. Reads must be aligned then: open(2). */
+    public int reopenDirect(int descriptor, String path) throws IOException {
+        try {
+            return open(ABSOLUTE, openPath(descriptor), READ | NONBLOCK | DIRECT, path);
+        } catch (IOException failed) {
+            if (errno() != EINVAL) {
+                throw failed;
+            }
+            return reopen(descriptor, path);
+        }
     }
 
     /** As {@link #reopen}, for writing. */

@@ -16,6 +16,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
+import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -103,6 +104,7 @@ public final class Metrics implements AutoCloseable {
             protection(sample);
             fencing(sample);
             backups(sample, now);
+            scrubs(sample, now);
             pool(sample, now);
             logDisk(sample);
             certificates(sample, now);
@@ -213,6 +215,29 @@ public final class Metrics implements AutoCloseable {
     private void backups(Sample sample, Instant now) {
         Collection<GuestState> guests = sample.guests();
         BackupMetrics.ALL.forEach(metric -> gauge(metric.name(), metric.help(), metric.of(guests, now)));
+    }
+
+    private void scrubs(Sample sample, Instant now) {
+        Map<Tags, Double> ages = new HashMap<>();
+        Map<Tags, Long> healed = new HashMap<>();
+        Map<Tags, Double> damaged = new HashMap<>();
+        PoolHealth pool = sample.pool();
+        boolean isOnZfs = pool != null && !pool.isFolder();
+        for (GuestState guest : sample.guests()) {
+            boolean isOwner = guest.hasNewestVolumeOn(node);
+            for (boolean live : List.of(false, true)) {
+                if (live ? isOwner && guest.spec().machine() != null && !isOnZfs : isOwner || guest.replicas().containsKey(node)) {
+                    CopyCheck check = isOnZfs ? CopyCheck.ofPool(node, pool) : guest.replication().check(node, live);
+                    Tags tags = Tags.of("guest", guest.name(), "node", node, "copy", live ? "live" : "stored");
+                    ages.put(tags, check.provenAt() == null ? Double.POSITIVE_INFINITY : seconds(Duration.between(check.provenAt(), now)));
+                    healed.put(tags, check.healed());
+                    damaged.put(tags, flag(check.damage() != null));
+                }
+            }
+        }
+        gauge("holdfast_scrub_age_seconds", "Time since a scrub last proved the copy; +Inf if none has.", ages);
+        gauge("holdfast_scrub_healed_blocks", "Blocks of the copy that scrubs have healed.", healed);
+        gauge("holdfast_scrub_damaged", "1 if the copy has damage that is not healed.", damaged);
     }
 
     private static String phase(GuestPhase phase) {

@@ -29,6 +29,7 @@ import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
 import dev.holdfast.replication.RunAncestors;
+import dev.holdfast.replication.Scrubber;
 import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
@@ -109,8 +110,11 @@ public final class Volumes implements Follower.Service {
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 clients.reader("replica-commands"), decoder);
+        Scrubber scrubber = new Scrubber(
+                owner, storage.driver(), () -> log.guests().values(),
+                () -> copies().stream().anyMatch(copy -> copy.underWay().isPresent()), writer);
         Running running = new Running(
-                service, backups, reports, () -> guard.leaseMargin(incarnation), new AtomicBoolean());
+                service, scrubber, backups, reports, () -> guard.leaseMargin(incarnation), new AtomicBoolean());
         try {
             service.begin(present.orders());
         } catch (IOException | RuntimeException failed) {
@@ -118,6 +122,7 @@ public final class Volumes implements Follower.Service {
             throw failed;
         }
         this.present = running;
+        scrubber.begin();
         TopicWriter<BackupReport> backupReports =
                 new TopicWriter<>(TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         backups.begin(incarnation, report -> backupReports.send(report.guest(), report));
@@ -165,8 +170,8 @@ public final class Volumes implements Follower.Service {
     }
 
     private record Running(
-            ReplicationService service, BackupOrders backups, Producer<byte[], byte[]> reports, Supplier<LeaseMargin> margin,
-            AtomicBoolean stopping)
+            ReplicationService service, Scrubber scrubber, BackupOrders backups, Producer<byte[], byte[]> reports,
+            Supplier<LeaseMargin> margin, AtomicBoolean stopping)
             implements Follower.Work {
 
         @Override
@@ -177,6 +182,7 @@ public final class Volumes implements Follower.Service {
 
         @Override
         public void close() {
+            scrubber.close();
             if (stopping.get()) {
                 service.leave();
             }

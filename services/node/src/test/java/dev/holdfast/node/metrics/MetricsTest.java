@@ -16,9 +16,11 @@ import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.StorageState;
+import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.replication.CopyStatus;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
@@ -83,6 +85,22 @@ class MetricsTest {
         node.copies = List.of();
 
         assertThat(node.text()).doesNotContain("holdfast_replication_");
+    }
+
+    @Test
+    void aNodeSaysWhenItsOwnCopiesWereProven() {
+        GuestState web = TestGuests.runningOn("b", 1, TestGuests.spec("web", ""))
+                .edited(edit -> edit.replicas = Map.of("a", TestGuests.REPLICA));
+        node.guests = List.of(web);
+        String labels = "{copy=\"stored\",guest=\"web\",node=\"a\"}";
+        assertThat(node.values()).containsEntry("holdfast_scrub_age_seconds" + labels, Double.POSITIVE_INFINITY);
+
+        node.guests = List.of(web.edited(edit -> edit.replication = edit.replication.withCheck(
+                new CopyCheck("a", false, Measures.NOW.minusSeconds(60), 2, "its standby is damaged"))));
+        assertThat(node.values())
+                .containsEntry("holdfast_scrub_age_seconds" + labels, 60.0)
+                .containsEntry("holdfast_scrub_healed_blocks" + labels, 2.0)
+                .containsEntry("holdfast_scrub_damaged" + labels, 1.0);
     }
 
     @Test

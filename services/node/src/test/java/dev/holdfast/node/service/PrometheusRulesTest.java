@@ -3,6 +3,7 @@ package dev.holdfast.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.backup.work.TestGuests;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.fence.FenceLevel;
@@ -138,7 +139,7 @@ class PrometheusRulesTest {
             node.pool = new PoolHealth("tank", PoolState.ONLINE, 2, 1, 0, Measures.NOW, "");
             node.nodes = List.of(NodeState.absent("a").withReadiness(new NodeReadiness(new Incarnation(1, 1), Duration.ZERO, 0)));
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
-            node.guests = List.of(BackupMetricsTest.backedUp());
+            node.guests = List.of(BackupMetricsTest.backedUp().edited(edit -> edit.replicas = Map.of("a", TestGuests.REPLICA)));
             node.lag = OptionalLong.of(0);
             node.logDisk = Optional.of(new LogDiskRoom(2, 1));
             node.tally.decided(Measures.decided(new GuestRecovered(

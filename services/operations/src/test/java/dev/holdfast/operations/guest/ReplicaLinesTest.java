@@ -13,6 +13,8 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.TransferUnderWay;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Attempts;
@@ -22,7 +24,9 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.overview.BranchLines;
 import dev.holdfast.view.overview.ClusterLines;
@@ -31,10 +35,12 @@ import dev.holdfast.view.overview.CopyLines;
 import dev.holdfast.view.overview.DiskReadings;
 import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.Overview;
+import dev.holdfast.view.overview.ScrubLines;
 import dev.holdfast.view.overview.TransfersUnderWay;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.Notice;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -58,9 +64,36 @@ class ReplicaLinesTest {
     @Test
     void aLineForEachTargetSaysWhatItHoldsAndWhatComesNext() {
         assertThat(copies(OutputFormat.TSV, guest(null))).containsExactly(
-                "GUEST\tOWNER\tTARGET\tSNAPSHOT\tAGE\tLAST SUCCESS\tBYTES\tRATE\tNEXT\tSENDING\tFAILURES\tNOTE",
-                "db\ta\tb\t7.5 0123abcd\t30.0 s\t29.0 s ago\t2.0 MiB\t4.0 MiB/s\tin 30.0 s\t-\t0\t2 snapshots missed",
-                "db\ta\tc\t-\t-\t-\t-\t-\tin 4.0 s\t-\t3\tno route; 2 snapshots missed");
+                "GUEST\tOWNER\tTARGET\tSNAPSHOT\tAGE\tLAST SUCCESS\tBYTES\tRATE\tNEXT\tSENDING\tFAILURES\tNOTE\tPROVEN",
+                "db\ta\tb\t7.5 0123abcd\t30.0 s\t29.0 s ago\t2.0 MiB\t4.0 MiB/s\tin 30.0 s\t-\t0\t2 snapshots missed\tnever",
+                "db\ta\tc\t-\t-\t-\t-\t-\tin 4.0 s\t-\t3\tno route; 2 snapshots missed\t-");
+    }
+
+    @Test
+    void eachCopySaysWhenItWasProvenOrThatItIsDamaged() {
+        GuestState proven = guest(null).edited(edit -> edit.replication = edit.replication.withCheck(
+                new CopyCheck("b", false, Instant.EPOCH, 1, null)));
+        GuestState damaged = proven.edited(edit -> edit.replication = edit.replication.withCheck(
+                new CopyCheck("b", false, Instant.EPOCH, 1, "its standby is damaged")));
+
+        assertThat(ScrubLines.listing(overview(proven), Instant.EPOCH.plusSeconds(7_200)).lines(OutputFormat.TSV, List.of(proven)))
+                .contains("db\ta never, b 2 h ago (1 healed)");
+        assertThat(copies(OutputFormat.JSON, proven).getFirst())
+                .contains("\"provenAt\":\"1970-01-01T00:00:00Z\",\"healedBlocks\":1,\"damage\":null");
+        assertThat(copies(OutputFormat.TSV, damaged).get(1)).contains("its standby is damaged").endsWith("\tDAMAGED");
+    }
+
+    @Test
+    void aCopyOnZfsIsProvenByTheScrubOfItsPool() {
+        GuestState guest = guest(null);
+        ClusterState state = overview(guest).state();
+        PoolHealth pool = new PoolHealth("tank", PoolState.ONLINE, 2, 1, 0, Instant.EPOCH, "");
+        Heartbeat beat = new Heartbeat(
+                "b", "topic", LIFE, "boot", 1, Map.of(), 0, -1, NOW, Duration.ZERO, Duration.ZERO, "process", 1, Map.of(), pool);
+        Overview onZfs = new Overview(Observation.beat(state, beat, 1), overview(guest).beats(), Map.of());
+
+        assertThat(ScrubLines.listing(onZfs, Instant.EPOCH.plusSeconds(86_400)).lines(OutputFormat.TSV, List.of(guest)))
+                .contains("db\ta never, b 1 d ago");
     }
 
     @Test
@@ -184,7 +217,7 @@ class ReplicaLinesTest {
     }
 
     private static List<String> copies(OutputFormat format, GuestState guest, ReplicaReport... reports) {
-        return CopyLines.listing().lines(
+        return CopyLines.listing(Instant.EPOCH.plusSeconds(7_200)).lines(
                 format, CopyLine.of(overview(guest), List.of(guest), TransfersUnderWay.of(List.of(reports))));
     }
 

@@ -22,6 +22,7 @@ import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReceiveOutcome;
 import dev.holdfast.storage.volume.RunningDisks;
+import dev.holdfast.storage.volume.Scrub;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotOutcome.Dropped;
 import dev.holdfast.storage.volume.SnapshotOutcome.Reason;
@@ -203,6 +204,16 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
+    public Optional<Scrub> scrub(String guest) {
+        return Optional.of(volume(guest).scrub(this));
+    }
+
+    @Override
+    public boolean isBusy() {
+        return volumes.values().stream().anyMatch(volume -> volume.liveLock.isLocked() || volume.receiveLock.isLocked());
+    }
+
+    @Override
     public void create(String guest) throws IOException {
         live(guest).create();
     }
@@ -271,7 +282,9 @@ public final class DirectoryDriver implements VolumeDriver {
             Form form = complete.getAsBoolean() ? Form.COMPLETE : Form.PLAIN;
             ImageWork disks = new ImageWork(volume, stored, request.disks(), steps);
             if (images.getAsBoolean()) {
-                disks.draft(request);
+                try (Closeable _ = volume.images.rotten().keepOut()) {
+                    disks.draft(request);
+                }
             }
             SnapshotWork work = new SnapshotWork(volume, request, form, stored, disks, reflink, mostData, steps);
             SnapshotOutcome outcome = work.take();
@@ -312,7 +325,8 @@ public final class DirectoryDriver implements VolumeDriver {
         Optional<StoredSnapshot> common = volume(guest).store.all().reversed().stream()
                 .filter(ours -> theirs.contains(ours.id()))
                 .findFirst();
-        return common.isPresent() && volume(guest).isSuspect(common.get().id()) ? Optional.empty() : common;
+        boolean isDamaged = common.isPresent() && (volume(guest).needsWholeCopy || volume(guest).isSuspect(common.get().id()));
+        return isDamaged ? Optional.empty() : common;
     }
 
     /** Stored trees know nothing of each other: every older or newer one will do. */

@@ -6,6 +6,7 @@ import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
+import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,10 @@ final class GuestVolume {
 
     private final Map<String, ImageWork.Tracking> tracked = new ConcurrentHashMap<>();
     private final Map<String, Integer> uses = new HashMap<>();
+    /** A stored file is damaged, and each increment would link it again. After a restart, the next scrub finds it again. */
+    volatile boolean needsWholeCopy;
+
+    private VolumeScrub scrub;
     private Remembered remembered = new Remembered("", Map.of());
 
     /** Live files as they were, quiet, when the snapshot was taken. */
@@ -103,6 +108,20 @@ final class GuestVolume {
         store.delete(snapshot);
         held.forEach(images::release);
         return true;
+    }
+
+    /** Deletes a snapshot whose manifest cannot be read, unless it is in use. */
+    synchronized boolean deleteUnreadable(String snapshot) throws IOException {
+        if (uses.containsKey(snapshot) || !store.exists(snapshot) || store.find(snapshot).isPresent()) {
+            return false;
+        }
+        store.delete(snapshot);
+        return true;
+    }
+
+    synchronized VolumeScrub scrub(VolumeDriver driver) {
+        scrub = scrub == null ? new VolumeScrub(driver, this) : scrub;
+        return scrub;
     }
 
     boolean isSuspect(String snapshot) throws IOException {

@@ -52,8 +52,10 @@ final class ReceiveWork {
         } catch (InvalidManifest | WrongContent e) {
             return new Failed(Reason.INVALID, Failure.describe(e));
         } catch (IOException e) {
-            return new Failed(
-                    Failure.isNoSpace(e, layout.folder()) ? Reason.NO_SPACE : Reason.IO, Failure.describe(e));
+            boolean isFull = Failure.isNoSpace(e, layout.folder());
+            // A new replica with a damaged block is worth more than none.
+            volume.needsWholeCopy &= !isFull;
+            return new Failed(isFull ? Reason.NO_SPACE : Reason.IO, Failure.describe(e));
         } finally {
             deleteWork();
         }
@@ -102,6 +104,7 @@ final class ReceiveWork {
             builder.sync();
             Stored.complete(work, layout.replicas(), manifest, steps);
         }
+        volume.needsWholeCopy &= stored.isPresent();
         return new ReceiveOutcome.Stored(manifest.summary(), bytes);
     }
 

@@ -59,6 +59,16 @@ final class SnapshotStore {
         return SnapshotName.isValid(id) ? folder(id).filter(folder -> summary(folder).isPresent()) : Optional.empty();
     }
 
+    /** Complete or not. */
+    boolean exists(String id) {
+        return folder(id).isPresent();
+    }
+
+    /** Its manifest is read again before it is listed. */
+    void forget(String id) {
+        summaries.remove(id);
+    }
+
     /** Taken out of sight in one step, so that a half-deleted snapshot never looks complete. */
     void delete(String id) throws IOException {
         Path folder = folder(id).orElseThrow();

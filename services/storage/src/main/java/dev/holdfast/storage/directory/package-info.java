@@ -13,6 +13,7 @@
  * volumes/&lt;guest&gt;/disks/              what QEMU copies of a running machine's disks, for the time of a snapshot
  * volumes/&lt;guest&gt;/images/, standby/   the disks of a machine: see {@link dev.holdfast.storage.image}
  * volumes/&lt;guest&gt;/changes/            what a stopped machine wrote since its last snapshot
+ * volumes/&lt;guest&gt;/scrub/              see {@link dev.holdfast.storage.scrub}
  * volumes/&lt;guest&gt;/partial/            whatever is not complete; emptied at start
  * </pre>
  * A stored tree cuts files into parts of 256 KiB (a smaller file is one plain file; a larger one is a directory of

@@ -5,6 +5,7 @@ import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.InvalidManifest;
+import dev.holdfast.storage.manifest.SnapshotName;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Failure;
@@ -17,7 +18,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -40,12 +43,34 @@ public final class ImageStore {
     /** Indexes of pages in which a reader has found damage. After a restart, the next reader finds it again. */
     private final Set<Path> suspect = ConcurrentHashMap.newKeySet();
 
+    private final RottenBlocks rotten;
+    private volatile WrittenBlocks watch;
+
     private boolean listed;
 
     /** @param drafts images that stay although no snapshot names them; they grow in number only under {@link #lock} */
     public ImageStore(VolumeLayout layout, Supplier<List<Image>> drafts) {
         this.layout = layout;
         this.drafts = drafts;
+        this.rotten = new RottenBlocks(layout);
+    }
+
+    /** What a scrub has found in the live disks. */
+    public RottenBlocks rotten() {
+        return rotten;
+    }
+
+    /** Notes there which blocks snapshots take from the live disks from now on; null ends that. */
+    void watch(WrittenBlocks written) {
+        watch = written;
+    }
+
+    /** A snapshot takes that block from a live disk. */
+    void taken(String disk, int block) {
+        WrittenBlocks written = watch;
+        if (written != null) {
+            written.add(disk, block);
+        }
     }
 
     /** The right to write. To be held until a manifest names what was written. */
@@ -152,15 +177,27 @@ public final class ImageStore {
         candidates.removeAll(unused);
         // After a failure, all is looked at again.
         listed = false;
+        TreeMap<String, Boolean> isSound = new TreeMap<>(SnapshotName.OLDEST_FIRST);
         drafts.get().stream().flatMap(this::indexes).forEach(unused::remove);
         for (Path home : Stream.of(layout.snapshots(), layout.replicas())
                 .filter(Files::exists)
                 .toList()) {
             for (Path snapshot : FileTree.children(home)) {
-                imagesOf(snapshot).stream().flatMap(this::indexes).forEach(unused::remove);
+                Optional<List<Image>> images = imagesOf(snapshot);
+                images.orElse(List.of()).stream().flatMap(this::indexes).forEach(unused::remove);
+                String id = snapshot.getFileName().toString();
+                if (SnapshotName.isValid(id) && (images.isPresent() || Files.exists(snapshot))) {
+                    isSound.merge(id, images.isPresent(), Boolean::logicalOr);
+                }
             }
             // A snapshot that was deleted just now must not return after a power cut.
             Durable.sync(home);
+        }
+        if (!isSound.isEmpty() && !isSound.lastEntry().getValue()) {
+            // Rule R12: they may be all that is left of the newest snapshot. They may also be torn, so nothing builds
+            // on them.
+            suspect.addAll(unused);
+            return;
         }
         for (Path index : unused) {
             Files.deleteIfExists(index);
@@ -183,12 +220,12 @@ public final class ImageStore {
         listed = true;
     }
 
-    /** A manifest that merely cannot be read now ends the sweep: its blocks must stay. */
-    private static List<Image> imagesOf(Path snapshot) throws IOException {
+    /** Empty if its manifest is gone or damaged. One that merely cannot be read now ends the sweep: its blocks must stay. */
+    private static Optional<List<Image>> imagesOf(Path snapshot) throws IOException {
         try {
-            return Stored.open(snapshot).manifest().images();
+            return Optional.of(Stored.open(snapshot).manifest().images());
         } catch (NoSuchFileException | InvalidManifest noSnapshot) {
-            return List.of();
+            return Optional.empty();
         }
     }
 }

@@ -55,7 +55,8 @@ public final class ImageWriter implements Closeable {
 
     /** Costs no room if the base has the same bytes there. */
     public void put(int block, ByteBuffer bytes) throws IOException {
-        if (!before.holds(block, bytes)) {
+        store.taken(base.path(), block);
+        if (!before.holds(block, bytes) && !store.rotten().keepsOut(base.path(), block, bytes, before)) {
             put(block, bytes.equals(ImageReader.ZEROS) ? Page.HOLE : version, bytes);
         }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** The index of one page of an image: for each block its version, its checksum, and its slot in the page's data file. */
@@ -34,12 +35,20 @@ final class Page {
     }
 
     static Page read(Path file) throws IOException {
-        Page page = new Page(Files.readAllBytes(file));
-        if (page.table.limit() != TRAILER + Integer.BYTES
-                || page.table.getInt(TRAILER) != checksum(page.table.slice(0, TRAILER))) {
-            throw new WrongContent("the index " + file + " is damaged");
-        }
-        return page;
+        return decode(Files.readAllBytes(file))
+                .orElseThrow(() -> new WrongContent("the index " + file + " is damaged"));
+    }
+
+    /** Empty if it is damaged. */
+    static Optional<Page> decode(byte[] bytes) {
+        return Optional.of(new Page(bytes))
+                .filter(page -> bytes.length == TRAILER + Integer.BYTES
+                        && page.table.getInt(TRAILER) == checksum(page.table.slice(0, TRAILER)));
+    }
+
+    /** Whether these bytes can be the block. */
+    boolean matches(int block, ByteBuffer bytes) {
+        return version(block) == HOLE ? bytes.equals(ImageReader.ZEROS) : checksum(bytes) == sum(block);
     }
 
     byte[] encode() {

@@ -4,12 +4,16 @@ import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.WrongContent;
+import dev.holdfast.storage.scrub.DirectFile;
+import dev.holdfast.storage.volume.Pace;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** The files of one page of one image. */
 record PageFolder(Path path) {
@@ -30,6 +34,30 @@ record PageFolder(Path path) {
 
     Page read(BlockHash id) throws IOException {
         return id.equals(BlockHash.HOLE) ? new Page() : Page.read(index(id));
+    }
+
+    /** From the disk itself; empty if it is missing or damaged. */
+    Optional<Page> readDirect(BlockHash id, Pace pace) throws IOException {
+        return id.equals(BlockHash.HOLE) ? Optional.of(new Page()) : readDirect(index(id), pace);
+    }
+
+    static Optional<Page> readDirect(Path index, Pace pace) throws IOException {
+        try (DirectFile file = DirectFile.open(index, pace)) {
+            return file.read(0)
+                    .flatMap(bytes -> Page.decode(DirectFile.copyOf(bytes).array()));
+        }
+    }
+
+    /** A block of that page from the disk itself; empty if it is damaged. */
+    Optional<ByteBuffer> readDirect(Page page, int block) throws IOException {
+        if (page.version(block) == Page.HOLE) {
+            return Optional.of(ImageReader.ZEROS.duplicate());
+        }
+        try (DirectFile file = DirectFile.open(data(), Pace.NONE)) {
+            return file.read(page.slot(block))
+                    .filter(bytes -> page.matches(block, bytes))
+                    .map(DirectFile::copyOf);
+        }
     }
 
     List<Path> indexes() throws IOException {

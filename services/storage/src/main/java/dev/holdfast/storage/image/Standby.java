@@ -12,11 +12,13 @@ import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
  */
 public final class Standby {
 
+    private static final String TABLE = "pages";
     private static final BlockHash UNKNOWN = new BlockHash(-1, -1, -1, -1);
 
     private final ImageStore store;
@@ -38,8 +41,24 @@ public final class Standby {
         this.store = store;
         this.image = image;
         this.folder = layout.standby().resolve(image.path());
-        this.raw = folder.resolve("raw");
-        this.table = folder.resolve("pages");
+        this.raw = raw(layout, image.path());
+        this.table = folder.resolve(TABLE);
+    }
+
+    static Path raw(VolumeLayout layout, String image) {
+        return layout.standby().resolve(image).resolve("raw");
+    }
+
+    /** The id of what the file holds there; empty if the next update writes that page anyway. */
+    static Optional<BlockHash> pageIn(VolumeLayout layout, String image, int page) throws IOException {
+        try (FileChannel ids = FileChannel.open(raw(layout, image).resolveSibling(TABLE))) {
+            ByteBuffer id = ByteBuffer.allocate(Blocks.HASH);
+            ids.read(id, (long) page * Blocks.HASH);
+            return Optional.of(BlockHash.at(id.array(), 0))
+                    .filter(known -> !known.equals(UNKNOWN) && Files.exists(raw(layout, image)));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        }
     }
 
     /** The room that all of a volume's take. */
@@ -139,8 +158,10 @@ public final class Standby {
         Durable.sync(folder);
     }
 
-    /** Takes a file that is known to equal the image, except in these blocks. */
-    public void adopt(Path file, BitSet changed) throws IOException {
+    /** Takes a file that is known to equal the image, except in these blocks and where it has rotted. */
+    public void adopt(Path file, BitSet written) throws IOException {
+        BitSet changed = store.rotten().of(image.path()).get(0, Blocks.count(image.size()));
+        changed.or(written);
         clear();
         try (BlockFile disk = BlockFile.toWrite(file);
                 ImageReader reader = new ImageReader(store, image)) {

@@ -11,6 +11,6 @@
  * before the manifest, so a power cut damages no snapshot. What no manifest names is swept before the next write.
  *
  * <p>A block gets a random version when its bytes differ from the stored ones, and increments compare versions. Its CRC-32C only
- * finds damage: it never decides that two blocks are equal.
+ * finds damage, and a good copy with which a scrub heals a damaged slot in place. It never decides that a block is unchanged.
  */
 package dev.holdfast.storage.image;

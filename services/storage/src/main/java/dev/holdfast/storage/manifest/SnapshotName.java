@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,6 +21,10 @@ import java.util.regex.Pattern;
 public final class SnapshotName {
 
     private static final Pattern FORM = Pattern.compile("\\d{1,18}-\\d{1,18}-[0-9a-f]{32}");
+
+    /** Of valid ids, by epoch and sequence. */
+    public static final Comparator<String> OLDEST_FIRST =
+            Comparator.<String>comparingLong(id -> Long.parseLong(id.split("-")[0])).thenComparingLong(id -> Long.parseLong(id.split("-")[1]));
 
     private SnapshotName() {}
 

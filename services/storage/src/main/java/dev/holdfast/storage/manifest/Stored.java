@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 public record Stored(Path folder, Manifest manifest) {
 
-    static final String MANIFEST = "manifest";
+    public static final String MANIFEST = "manifest";
 
     public PartTree tree() {
         return new PartTree(folder.resolve("tree"));

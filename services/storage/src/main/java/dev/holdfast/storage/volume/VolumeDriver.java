@@ -75,6 +75,16 @@ public interface VolumeDriver {
         return 0;
     }
 
+    /** Empty if the storage has a scrub of its own. */
+    default Optional<Scrub> scrub(String guest) {
+        return Optional.empty();
+    }
+
+    /** Whether a snapshot, receive or promotion is under way to which a {@link #scrub} has to give way. */
+    default boolean isBusy() {
+        return false;
+    }
+
     /** Taken here, oldest first. */
     List<StoredSnapshot> snapshots(String guest) throws IOException;
 

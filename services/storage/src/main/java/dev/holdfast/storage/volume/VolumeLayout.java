@@ -52,6 +52,15 @@ public record VolumeLayout(String guest, Path folder) {
         return folder.resolve("changes");
     }
 
+    public Path scrub() {
+        return folder.resolve("scrub");
+    }
+
+    /** A person makes this file to ask for a scrub. */
+    public Path scrubRequest() {
+        return folder.resolve("scrub-now");
+    }
+
     public Path aside() {
         return folder.resolve("aside");
     }

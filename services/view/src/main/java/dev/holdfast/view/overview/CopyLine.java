@@ -7,6 +7,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.volume.CopyCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param lastSuccess how long ago a transfer of this run arrived; empty if none did
  * @param nextRun time until something is sent; zero if it is due, empty if nothing is planned
  * @param underWay how far a long transfer is; empty if there is none, or its owner has been silent about it for too long
+ * @param check what the scrub of the target knows
  */
 public record CopyLine(
         GuestState guest,
@@ -30,7 +32,8 @@ public record CopyLine(
         Optional<Duration> age,
         Optional<Duration> lastSuccess,
         Optional<Duration> nextRun,
-        Optional<TransferUnderWay> underWay) {
+        Optional<TransferUnderWay> underWay,
+        CopyCheck check) {
 
     /** Its owner speaks of it every 5 s, unless that node or the log stands still. */
     private static final Duration SILENCE = Duration.ofSeconds(20);
@@ -61,7 +64,8 @@ public record CopyLine(
                         : now.map(clock -> notNegative(clock.minus(last.arrived()))),
                 due == null ? Optional.empty() : now.map(clock -> notNegative(due.minus(clock))),
                 transfers.to(guest.name(), target)
-                        .filter(transfer -> transfer.node().equals(owner) && isAlive(overview, transfer)));
+                        .filter(transfer -> transfer.node().equals(owner) && isAlive(overview, transfer)),
+                ScrubLines.of(overview, guest, overview.state().node(target)));
     }
 
     static boolean isAlive(Overview overview, TransferUnderWay transfer) {

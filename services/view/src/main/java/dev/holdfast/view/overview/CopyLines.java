@@ -7,6 +7,7 @@ import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,7 @@ public final class CopyLines {
 
     private CopyLines() {}
 
-    public static Listing<CopyLine> listing() {
+    public static Listing<CopyLine> listing(Instant now) {
         return new Listing<>(CopyLines::fields)
                 .column("GUEST", line -> line.guest().name())
                 .column("OWNER", CopyLine::owner)
@@ -28,7 +29,9 @@ public final class CopyLines {
                 .column("NEXT", CopyLines::next)
                 .column("SENDING", CopyLines::underWay)
                 .column("FAILURES", line -> String.valueOf(line.failures()))
-                .column("NOTE", CopyLines::note);
+                .column("NOTE", CopyLines::note)
+                // Last, because scripts cut the columns before it by number.
+                .column("PROVEN", line -> line.snapshot() == null ? null : ScrubLines.text(line.check(), now));
     }
 
     private static String next(CopyLine line) {
@@ -56,6 +59,9 @@ public final class CopyLines {
         if (line.last() != null && line.last().reason() != null) {
             notes.add(line.last().reason());
         }
+        if (line.check().damage() != null) {
+            notes.add(line.check().damage());
+        }
         if (replication.isPaused()) {
             notes.add(paused(replication.hold()));
         }
@@ -77,7 +83,7 @@ public final class CopyLines {
     private static Fields fields(CopyLine line) {
         Replication replication = line.guest().replication();
         Replication.Target last = line.last();
-        return Fields.of("kind", "copy")
+        Fields fields = Fields.of("kind", "copy")
                 .and("guest", line.guest().name())
                 .and("owner", line.owner())
                 .and("target", line.target())
@@ -100,5 +106,6 @@ public final class CopyLines {
                 .and("snapshotsMissed", replication.missed())
                 .and("snapshotsDropped", replication.dropped())
                 .and("snapshotProblem", replication.problem());
+        return ScrubLines.with(fields, line.check());
     }
 }

@@ -191,6 +191,7 @@ public final class GuestLines {
                 .and("replicas", guest.replicas().entrySet().stream()
                         .map(replica -> replica(overview, replica))
                         .toList())
+                .and("scrubs", ScrubLines.fields(overview, guest))
                 .and("rpoMs", overview.recoveryPoint(guest).orElse(null))
                 .and("mirroredOn", overview.isMirrored(guest) ? guest.mirror().node() : null)
                 .and("migration", guest.openMigration().map(open -> open.stage()).orElse(null))

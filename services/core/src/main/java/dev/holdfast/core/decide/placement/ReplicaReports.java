@@ -46,6 +46,7 @@ public final class ReplicaReports {
             case ReplicaReport.DropAsideDone done -> onDropped(turn, guest, done);
             case ReplicaReport.MirrorReport mirror -> MirrorRules.hear(turn, guest, mirror);
             case ReplicaReport.MigrationReport migration -> Migrations.hear(turn, guest, migration);
+            case ReplicaReport.Scrubbed scrubbed -> ScrubRules.hear(turn, guest, scrubbed);
             case ReplicaReport.DiskSizes sizes -> turn.observe(state -> StorageFold.measured(state, sizes));
             case ReplicaReport.SetAsideFailed _, ReplicaReport.DropAsideFailed _, ReplicaReport.SnapshotDropped _,
                     ReplicaReport.TransferUnderWay _, ReplicaReport.DeletionReport _ -> { }
