@@ -76,6 +76,16 @@ public final class CopyRule {
     }
 
     /**
+     * Whether an order of that epoch may take the live volume of its node away. A start in place raises no replica floor, so only a
+     * snapshot shows that the guest has run there since, and that the order is read again.
+     *
+     * @param taken the snapshots that this node took
+     */
+    public static boolean mayDisplaceLive(long epoch, Collection<Snapshot> taken) {
+        return taken.stream().allMatch(snapshot -> snapshot.epoch() <= epoch);
+    }
+
+    /**
      * Whether a start may make a volume, disk or TPM anew that is missing or empty. Otherwise that is damage.
      *
      * @param wasThere whether the guest's newest snapshot holds it

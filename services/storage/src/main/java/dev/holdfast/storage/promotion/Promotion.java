@@ -115,7 +115,7 @@ public final class Promotion {
     }
 
     private Outcome replaceLive(Command command, StoredSnapshot snapshot) throws IOException {
-        Optional<VolumeRefusal> used = gate.unused(command.guest());
+        Optional<VolumeRefusal> used = gate.displaceable(driver, command.guest(), command.epoch());
         if (used.isPresent()) {
             return new Outcome.Refused(used.get());
         }

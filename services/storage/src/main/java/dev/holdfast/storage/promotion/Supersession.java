@@ -43,7 +43,10 @@ public final class Supersession {
         try {
             ReplicaFloor asked =
                     new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.SET_ASIDE, command.incarnation());
-            Optional<VolumeRefusal> refusal = gate.pass(command.guest(), asked).or(() -> gate.unused(command.guest()));
+            Optional<VolumeRefusal> refusal = gate.pass(command.guest(), asked);
+            if (refusal.isEmpty()) {
+                refusal = gate.displaceable(driver, command.guest(), command.epoch());
+            }
             return refusal.isPresent() ? new Outcome.Refused(refusal.get()) : new Outcome.Done(setAside(command));
         } catch (IOException e) {
             return new Outcome.Refused(new VolumeRefusal(Reason.IO, Failure.describe(e)));

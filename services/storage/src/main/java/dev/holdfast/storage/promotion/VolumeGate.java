@@ -1,10 +1,13 @@
 package dev.holdfast.storage.promotion;
 
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.StoredSnapshot;
+import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -58,6 +61,13 @@ public final class VolumeGate {
     Optional<VolumeRefusal> unused(String guest) {
         return use.userOf(guest)
                 .map(user -> new VolumeRefusal(Reason.IN_USE, "the volume is in use: " + user));
+    }
+
+    /** As {@link #unused}, and the guest has not run here under a later epoch than that of the order. */
+    Optional<VolumeRefusal> displaceable(VolumeDriver driver, String guest, long epoch) throws IOException {
+        return CopyRule.mayDisplaceLive(epoch, driver.snapshots(guest).stream().map(StoredSnapshot::snapshot).toList())
+                ? unused(guest)
+                : refusal(Reason.EPOCH_NOT_HIGHER, "epoch " + epoch + ": the guest has run here since");
     }
 
     private static Optional<VolumeRefusal> refusal(Reason reason, String detail) {
