@@ -8,6 +8,7 @@ import dev.holdfast.host.file.FolderInUse;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.OwnedProcess.State;
 import dev.holdfast.replication.mirror.RunSnapshots;
+import dev.holdfast.storage.volume.CheckedPause;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.RunningDisks;

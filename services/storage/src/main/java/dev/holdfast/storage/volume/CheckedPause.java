@@ -1,6 +1,5 @@
-package dev.holdfast.replication;
+package dev.holdfast.storage.volume;
 
-import dev.holdfast.storage.volume.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -10,7 +9,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param isSound asked once the guest runs again
  */
-record CheckedPause(Pause pause, BooleanSupplier isSound) implements Pause {
+public record CheckedPause(Pause pause, BooleanSupplier isSound) implements Pause {
 
     @Override
     public void before() throws IOException {
