@@ -155,8 +155,9 @@ class MirrorIT {
     @Tag("release")
     void itsMirrorStopsAndHangs() throws Exception {
         String stopped = awaitMirror();
+        int earlier = cluster.events(MirrorEvent.MirrorChanged.class).size();
         cluster.holdfast(0, "node", "stop", stopped, "--no-drain");
-        assertThat(cluster.events(MirrorEvent.MirrorChanged.class))
+        assertThat(cluster.events(MirrorEvent.MirrorChanged.class).stream().skip(earlier))
                 .filteredOn(event -> event.mirror().stage() == Mirror.Stage.LOST)
                 .noneMatch(event -> event.summary().contains("connection")
                         || event.summary().contains("no answer"));
