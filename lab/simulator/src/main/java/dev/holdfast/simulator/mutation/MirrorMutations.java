@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.mutation;
 
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.fold.Fold;
@@ -21,6 +22,12 @@ final class MirrorMutations {
             @Override
             public boolean slips(Slip slip) {
                 return slip == mistake;
+            }
+
+            /** The wrong log can be replayed only by a node that is slow to delete it. */
+            @Override
+            public boolean mayDelete(CopyRule.WriteLog log, GuestState guest) {
+                return mistake != Slip.GENERATION_NOT_COMPARED && super.mayDelete(log, guest);
             }
         };
     }

@@ -31,7 +31,8 @@ record MigrationStrike(World world, Requests requests, Chance chance, String gue
             return;
         }
         Machine machine = world.machine((chance.oneIn(2) ? migration.source() : migration.target()).node());
-        switch (chance.below(6)) {
+        // Only a cancel that meets the handover is hard to get right.
+        switch (migration.stage() == Migration.Stage.COPYING && chance.oneIn(2) ? 0 : chance.below(6)) {
             case 0 -> requests.ask(new OperatorCommand.CancelMove(guest));
             case 1 ->
                 Optional.ofNullable(machine.guard)

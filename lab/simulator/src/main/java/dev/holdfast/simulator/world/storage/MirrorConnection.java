@@ -32,6 +32,7 @@ final class MirrorConnection {
         this.target = target;
         this.run = run;
         volume().logs.put(run.epoch() + "-" + generation, log);
+        outliveSource();
     }
 
     /** On the target. */
@@ -77,17 +78,33 @@ final class MirrorConnection {
         sentAt = source.world.now();
         boolean stalls = source.world.chance.oneIn(STALLS_ONCE_IN);
         target.in(source.world.chance.millis(1, stalls ? 40_000 : 4), () -> {
-            ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, target.incarnation());
-            if (isOpen()
-                    && target.machine.diskHangs() <= 0
-                    && (target.replication.admitted(run.guest(), asked)
-                            || source.world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR))) {
-                source.world.invariants.volume(
-                        new VolumeChange.Receiving(run.guest(), target.machine.name, run.epoch()));
+            if (admit()) {
                 message.there().run();
                 source.in(source.world.chance.millis(1, 4), () -> confirm(message));
             }
         });
+    }
+
+    /** The last ping of a source that has died may be read much later (rule M8). */
+    private void outliveSource() {
+        if (source.isAtWork()) {
+            target.in(5 * Chance.SECOND, this::outliveSource);
+        } else {
+            target.in(source.world.chance.millis(1, 40_000), this::admit);
+        }
+    }
+
+    /** The target takes a message, if it may. */
+    private boolean admit() {
+        ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, target.incarnation());
+        boolean isAdmitted = isOpen()
+                && target.machine.diskHangs() <= 0
+                && (target.replication.admitted(run.guest(), asked)
+                        || source.world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR));
+        if (isAdmitted) {
+            source.world.invariants.volume(new VolumeChange.Receiving(run.guest(), target.machine.name, run.epoch()));
+        }
+        return isAdmitted;
     }
 
     private void confirm(Message message) {

@@ -44,6 +44,7 @@ final class MirroredRun {
     private long lastSequence;
     private boolean takesSnapshots;
     private GuestState known;
+    private long readsAt;
 
     MirroredRun(Life life, StartGuest start) {
         this.life = life;
@@ -71,10 +72,11 @@ final class MirroredRun {
         return connection;
     }
 
-    /** The guest as this node has read it; null for not at all. */
+    /** The guest as this node has read it, a little late; null for not at all. */
     GuestState known() {
-        if (life.machine.hearsLog()) {
+        if (life.machine.hearsLog() && world.now() >= readsAt) {
             known = world.committed().guests().get(start.guest());
+            readsAt = world.now() + world.chance.millis(1, 600);
         }
         return known;
     }
