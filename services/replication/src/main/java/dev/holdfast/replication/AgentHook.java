@@ -23,14 +23,22 @@ final class AgentHook implements HookedPause.Commands {
     /** The agent of Windows waits up to a minute for its applications, and answers nothing meanwhile. */
     private static final Duration BUSY_FOR = Duration.ofMinutes(1);
 
+    /** A machine has no mirror until so many are taken. Meanwhile it boots, and they wait only briefly for its agent. */
+    private static final int FIRST_SNAPSHOTS = 2;
+
+    private static final Duration WHILE_BOOTING = Duration.ofSeconds(1);
+
     private final GuestAgent agent;
     private final LateThaw lateThaw;
     private final PauseLog pauses;
     private boolean frozen;
+    private long briefWaits;
     /** Of the last freeze that the agent was told; null before the first. */
     private volatile PauseLog.Entry entry;
 
-    AgentHook(Path runFolder, String guest, PauseLog pauses) {
+    /** @param awaitsMirror whether the machine boots, and is to get a mirror */
+    AgentHook(Path runFolder, String guest, PauseLog pauses, boolean awaitsMirror) {
+        this.briefWaits = awaitsMirror ? FIRST_SNAPSHOTS : 0;
         this.agent = new GuestAgent(MachineSockets.of(runFolder, guest));
         this.lateThaw = new LateThaw(agent, () -> endPause(Duration.ZERO));
         this.pauses = pauses;
@@ -63,7 +71,11 @@ final class AgentHook implements HookedPause.Commands {
             if (name.equals("freeze")) {
                 // It would thaw in the middle of this snapshot.
                 lateThaw.cancel();
-                agent.freeze(timeout, this::beginPause);
+                if (entry == null && briefWaits-- > 0) {
+                    agent.freeze(timeout, WHILE_BOOTING, this::beginPause);
+                } else {
+                    agent.freeze(timeout, this::beginPause);
+                }
                 frozen = true;
             } else if (frozen) {
                 frozen = false;

@@ -39,7 +39,8 @@ final class GuardedRun implements OwnedProcess {
         this.pauses = new PauseLog(guard.runFolder(), start.guest(), start.epoch());
         this.agent = Optional.ofNullable(start.spec().machine())
                 .filter(machine -> machine.agent() && machine.freeze())
-                .map(_ -> new AgentHook(guard.runFolder(), start.guest(), pauses));
+                .map(_ -> new AgentHook(
+                        guard.runFolder(), start.guest(), pauses, start.incoming() == null && start.spec().replication().isSynchronous()));
     }
 
     @Override

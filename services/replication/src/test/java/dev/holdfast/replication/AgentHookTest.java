@@ -44,7 +44,7 @@ class AgentHookTest {
         Files.createDirectories(sockets.folder());
         agent = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(sockets.agent()));
         pauses = new PauseLog(run, "vm", 1);
-        hook = new AgentHook(run, "vm", pauses);
+        hook = new AgentHook(run, "vm", pauses, false);
     }
 
     @AfterEach

@@ -44,8 +44,13 @@ public final class GuestAgent {
 
     /** @param begins is run when the agent has shown that it is there, right before it is told to freeze */
     public void freeze(Duration within, Runnable begins) throws IOException {
+        freeze(within, STATUS_WITHIN, begins);
+    }
+
+    /** @param showsWithin how long it may take to show that it is there */
+    public void freeze(Duration within, Duration showsWithin, Runnable begins) throws IOException {
         // An agent that does not answer is told nothing more: it would do that whenever it wakes, and nobody would release them.
-        thawIfFrozen(within.compareTo(STATUS_WITHIN) < 0 ? within : STATUS_WITHIN);
+        thawIfFrozen(within.compareTo(showsWithin) < 0 ? within : showsWithin);
         begins.run();
         try {
             within(within, () -> ask("guest-fsfreeze-freeze"));
