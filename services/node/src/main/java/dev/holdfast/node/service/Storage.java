@@ -18,6 +18,7 @@ import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.ExpectedContent;
+import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
@@ -235,6 +236,9 @@ final class Storage implements GuestVolumes {
         if (staged.stage() == StagedVolume.Stage.PARTIAL) {
             return Optional.of(new Problem("an import of its data is running here or was interrupted: 'guest import' resumes it, "
                     + "or starts over with --anew; for a restore, run 'backup restore' again", Kind.REFUSED));
+        }
+        if (staged.stage() == StagedVolume.Stage.WHOLE) {
+            new NewerReplica(driver).keepBeforeRestore(guest);
         }
         driver.create(guest);
         if (StagedVolume.isEmpty(live(guest))) {

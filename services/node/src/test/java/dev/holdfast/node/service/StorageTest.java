@@ -28,6 +28,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the first start of a new guest finds, with and without imported data. */
 class StorageTest {
@@ -165,6 +167,31 @@ class StorageTest {
 
     private StagedVolume staged(Optional<String> dataset) {
         return StagedVolume.of(new NodeFolder(folder.resolve("a")).volumes(), dataset, GUEST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoredDataKeepsTheNewestSnapshotAsABranchIfNoVolumeHoldsIt(boolean isInPlace) throws IOException {
+        Storage storage = storage(Optional.empty());
+        storage.create(GUEST);
+        Path row = Files.writeString(storage.live(GUEST).resolve("row"), "newer");
+        storage.driver().snapshot(new SnapshotRequest(
+                GUEST, 2, 7, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
+        Files.delete(row);
+        StagedVolume staged = staged(Optional.empty());
+        Files.writeString(staged.open().resolve("row"), "restored");
+        staged.complete();
+
+        if (isInPlace) {
+            Replacement replacement = new Replacement(storage.live(GUEST).getParent().getParent(), Optional.empty(), GUEST);
+            replacement.order(3);
+            replacement.carryOut(storage.driver(), null);
+        } else {
+            storage.create(GUEST);
+        }
+
+        assertThat(row).hasContent("restored");
+        assertThat(storage.live(GUEST).resolveSibling("aside/before-restore/row")).hasContent("newer");
     }
 
     private Storage storage(Optional<String> dataset) throws IOException {

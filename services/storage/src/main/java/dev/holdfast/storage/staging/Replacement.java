@@ -5,6 +5,7 @@ import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.KeptFiles;
+import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +91,9 @@ public final class Replacement {
         boolean isVoid =
                 driver.origin(guest).filter(origin -> origin.epoch() > epoch).isPresent();
         if (!isVoid && staged.stage() == StagedVolume.Stage.WHOLE) {
+            if (!cameAfter(epoch)) {
+                new NewerReplica(driver).keepBeforeRestore(guest);
+            }
             AtomicFile.replace(done, epoch.toString());
             exchange(driver, files);
             new ExpectedContent(driver, guest).acceptIfEmpty(epoch);

@@ -170,6 +170,10 @@ public final class SnapshotRules {
 
     /** A target may have reported it first. */
     private static void name(Turn turn, GuestState guest, NamedSnapshot wanted, ReplicaReport.SnapshotTaken taken) {
+        if (IncompleteSnapshots.isRefused(turn.state(), taken)) {
+            giveUp(turn, guest, wanted, taken.hookFailure());
+            return;
+        }
         Stream<String> early = guest.replicas().keySet().stream()
                 .filter(node -> guest.replicas().get(node).equals(taken.snapshot()));
         turn.decide(

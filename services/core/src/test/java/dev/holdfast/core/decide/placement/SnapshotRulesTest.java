@@ -13,8 +13,10 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.DeleteSnapshot;
 import dev.holdfast.core.message.OperatorCommand.RollBack;
 import dev.holdfast.core.message.OperatorCommand.TakeSnapshot;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Observation;
@@ -73,6 +75,20 @@ class SnapshotRulesTest {
         assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
         assertThat(refused(new OperatorCommand.RequestAction("db", GuestAction.CHECK_ROLLBACK, null)))
                 .contains("its snapshots are [good]");
+    }
+
+    @Test
+    void aSnapshotThatLacksFilesGetsNoName() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new TakeSnapshot("db", "good", false));
+        GuestEvent.ReplicateNow asked = cluster.last(GuestEvent.ReplicateNow.class);
+        Snapshot taken = cluster.orders.snapshot(asked.epoch(), "a");
+
+        cluster.report(new ReplicaReport.SnapshotTaken(
+                "db", "a", asked.incarnation(), taken, 0, false, 0, null, "not copied: 'mail'", asked.command()));
+
+        assertThat(cluster.db().snapshots()).isEmpty();
+        assertThat(cluster.last(StorageEvent.SnapshotReleased.class).summary()).contains("'mail'");
     }
 
     @Test
