@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for volumes that are back, of guests that do not run here: the newest one, which the log calls damaged, or an older one
+ * Looks for volumes that are back, of guests that do not run here: one that the log calls damaged and could start from, or an older one
  * that the log does not know. The first is started again, and the second becomes a branch. Two looks in a row must agree.
  */
 final class ReturnWatch implements AutoCloseable {
@@ -74,10 +74,7 @@ final class ReturnWatch implements AutoCloseable {
 
     /** Not while it is on its way to another node. */
     private boolean isDamagedHere(GuestState guest) {
-        return guest.isDamagedOn(node.node())
-                && guest.hasNewestVolumeOn(node.node())
-                && guest.runners().isEmpty()
-                && guest.destination() == null;
+        return guest.awaitsVolumeOn(node.node()) && !guest.mayRunOn(node.node()) && guest.destination() == null;
     }
 
     /** The log takes it only while the guest runs. */

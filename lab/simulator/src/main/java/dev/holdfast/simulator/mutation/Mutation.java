@@ -149,6 +149,8 @@ public enum Mutation {
             MirrorMutations.with(Parts.Slip.SOURCE_LEFT_BEHIND), MIGRATION, POWER_LOSS),
     LOG_DELETED_AT_RESTART("log-deleted-at-restart", "a mirror deletes its write log as soon as the machine runs again",
             CopyMutations::logDeletedAtRestart, MIGRATION, GUEST_CRASH, SLOW_DEATH),
+    READ_ERROR_ENDS_MIRROR("read-error-ends-mirror", "an owner that cannot read its own disk reports its mirror as lost",
+            MirrorMutations.with(Parts.Slip.READ_ERROR_ENDS_MIRROR), MIGRATION, DISK_FAILS),
     DAMAGE_IGNORED("damage-ignored", "a guest is tried in place for ever on a volume that is missing",
             CopyMutations::damageIgnored, VOLUME_VANISHES),
     ROLLBACK_SKIPPED("rollback-skipped", "a promoted mirror is taken for a volume that is rolled back already",

@@ -167,6 +167,9 @@ final class MirroredRun {
     void take(Mirroring.Step step) {
         if (!duty.state().awaitsLog() && step.duty().state().awaitsLog()) {
             world.rule("M2_MIRROR_ENDED");
+            if (volume().damage != null) {
+                world.invariants.volume(new VolumeChange.MirrorGivenUp(start.guest(), start.node()));
+            }
         }
         duty = step.duty();
         step.actions().forEach(this::carryOut);
