@@ -2,6 +2,9 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.ScrubEvent;
 import dev.holdfast.core.state.GuestState;
@@ -35,7 +38,7 @@ class ScrubIT {
             await("its mirror is in sync", guest -> guest.completeMirror().isPresent());
             String owner = cluster.owner();
             String mirror = cluster.guest().orElseThrow().mirror().node();
-            assertThat(cluster.holdfast("status").text()).contains(owner + " (live disks) never");
+            assertThat(shown(owner).findValues("provenAt")).hasSize(2).allMatch(JsonNode::isNull);
             long unused = Files.size(file(owner, LIVE)) - (1 << 20);
             byte[] sound = sector(file(owner, LIVE), unused);
 
@@ -44,7 +47,7 @@ class ScrubIT {
             await(
                     "the standby is proven",
                     guest -> guest.replication().check(mirror, false).provenAt() != null);
-            assertThat(cluster.holdfast("status").text()).containsPattern(mirror + " [^,]* ago \\(1 healed\\)");
+            assertThat(shown(mirror).findValuesAsText("healedBlocks")).containsExactly("1");
 
             rot(file(owner, LIVE), unused);
             Files.createFile(file(owner, "scrub-now"));
@@ -62,9 +65,20 @@ class ScrubIT {
                     .anyMatch(event -> event.summary().contains("it migrated live"));
             assertThat(cluster.holdfast(0, "events", "--guest", "vm"))
                     .contains("healed 1 damaged block", "system.raw is damaged near byte");
-            assertThat(cluster.holdfast("status").text()).doesNotContain("DAMAGED");
+            assertThat(cluster.holdfast("status").text()).doesNotContain("is damaged near");
             cluster.proveSafety();
         }
+    }
+
+    /** What status says of the copies on that node. */
+    private JsonNode shown(String node) {
+        ArrayNode found = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode check : cluster.json(0, "status").getFirst().at("/guests/0/scrubs")) {
+            if (check.get("node").asText().equals(node)) {
+                found.add(check);
+            }
+        }
+        return found;
     }
 
     private Path file(String node, String path) {
