@@ -2,6 +2,7 @@ package dev.holdfast.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.Snapshot;
@@ -13,7 +14,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Replication;
-import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.recovery.machine.DiskFault;

@@ -119,7 +119,7 @@ public final class ReplicationService implements AutoCloseable {
         this.policies = new GuestPolicies(known);
         this.kept = new KeptSnapshots(known, clock);
         Retention retention = new Retention(driver, policies, kept);
-        MirrorNode here = new MirrorNode(
+        MirrorNode here = new MirrorNode(owner.node(), 
                 driver, () -> guard.runFolder(), peers, known, this.reports::file, report -> reports.carries(report), clock);
         this.mirrors = new Mirrors(here);
         this.runs = new OwnedRuns(owner, here, guard, sender, mirrors, retention, placeholders);

@@ -1,9 +1,9 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicWriter;

@@ -98,7 +98,6 @@ record PlacementModel(ClusterState state) {
     boolean hasLiveVolume(GuestState guest) {
         return guest.lastWriter() != null
                 && guest.hasNewestVolumeOn(guest.lastWriter().node())
-                && !guest.isDamagedOn(guest.lastWriter().node())
                 && state.node(guest.lastWriter().node()).isLive();
     }
 

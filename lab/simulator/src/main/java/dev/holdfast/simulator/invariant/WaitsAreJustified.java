@@ -83,7 +83,7 @@ public final class WaitsAreJustified extends Invariant {
                         .filter(named -> !named.nodes().contains(node))
                         .isEmpty())
                 .filter(node -> guest.lastWriter() == null
-                        || model.hasLiveVolume(guest)
+                        || model.hasLiveVolume(guest) && !guest.isDamagedOn(guest.lastWriter().node())
                         || guest.acceptsAnyLoss()
                         || losesLittle(state, guest, node))
                 .findFirst();

@@ -16,9 +16,9 @@ final class CopyMutations {
     static Parts logDeletedAtRestart() {
         return new Parts() {
             @Override
-            public boolean mayDelete(CopyRule.WriteLog log, GuestState guest) {
+            public boolean mayDelete(CopyRule.WriteLog log, String node, GuestState guest) {
                 return guest.lastWriter() != null && guest.lastWriter().epoch() > log.epoch()
-                        || super.mayDelete(log, guest);
+                        || super.mayDelete(log, node, guest);
             }
         };
     }

@@ -26,8 +26,8 @@ final class MirrorMutations {
 
             /** The wrong log can be replayed only by a node that is slow to delete it. */
             @Override
-            public boolean mayDelete(CopyRule.WriteLog log, GuestState guest) {
-                return mistake != Slip.GENERATION_NOT_COMPARED && super.mayDelete(log, guest);
+            public boolean mayDelete(CopyRule.WriteLog log, String node, GuestState guest) {
+                return mistake != Slip.GENERATION_NOT_COMPARED && super.mayDelete(log, node, guest);
             }
         };
     }

@@ -122,8 +122,8 @@ public class Parts {
         return VolumeRule.forbids(present, asked);
     }
 
-    public boolean mayDelete(CopyRule.WriteLog log, GuestState guest) {
-        return CopyRule.mayDelete(log, guest);
+    public boolean mayDelete(CopyRule.WriteLog log, String node, GuestState guest) {
+        return CopyRule.mayDelete(log, node, guest);
     }
 
     public boolean filesReplicaFloor(ReplicaFloor asked) {

@@ -3,10 +3,10 @@ package dev.holdfast.core.copy;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.volume.Ancestor;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Rule R12: nothing deletes or overwrites data unless a copy that is at least as new is proven to be elsewhere, or a person said
@@ -26,14 +26,18 @@ public final class CopyRule {
 
     private CopyRule() {}
 
-    /** Whether a replica holds all that the log does. The copy of a previous run waits for one on its own node. */
-    public static boolean mayDelete(WriteLog log, GuestState guest) {
+    /**
+     * Whether a replica holds all that the log on that node does. The node waits for one of its own, because a disk elsewhere may
+     * have failed since. Only a node that gets no replicas goes by those of others.
+     */
+    public static boolean mayDelete(WriteLog log, String node, GuestState guest) {
+        Snapshot own = guest.replicas().get(node);
         if (isPreviousCopy(log, guest)) {
-            Snapshot own = guest.replicas().get(guest.volumes().previous().node());
             return own != null && own.epoch() > log.epoch();
         }
+        boolean getsReplicas = guest.spec().replication().isTarget(node) && !guest.hasNewestVolumeOn(node);
         return isNeverReplayed(log, guest)
-                && guest.replicas().values().stream()
+                && (getsReplicas ? Stream.ofNullable(own) : guest.replicas().values().stream())
                         .anyMatch(copy -> copy.epoch() > log.epoch()
                                 || copy.epoch() == log.epoch() && copy.sequence() > log.lastCut());
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.fold;
 
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Snapshot;
@@ -17,7 +18,6 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.state.Supervision;
-import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.util.ArrayList;

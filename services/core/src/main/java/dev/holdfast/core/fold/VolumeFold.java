@@ -1,5 +1,7 @@
 package dev.holdfast.core.fold;
 
+import dev.holdfast.core.copy.PreviousCopy;
+import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.SupervisionEvent;
@@ -12,9 +14,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.state.Sorted;
-import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.copy.PreviousCopy;
+import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.fold.GuestEdit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * @param clock the node's witness clock
  */
 public record MirrorNode(
+        String name,
         VolumeDriver driver,
         Supplier<Path> runFolder,
         Peers peers,

@@ -202,7 +202,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
             String volume = guest.spec().storageName();
             try {
                 if (hasLogs.computeIfAbsent(volume, _ -> node.store(volume).exists())) {
-                    node.store(volume).tidy(guest, openGenerations(volume));
+                    node.store(volume).tidy(node.name(), guest, openGenerations(volume));
                 }
             } catch (IOException | RuntimeException failed) {
                 LOG.warn("an old write log of {} stays: {}", guest.name(), Failure.describe(failed));

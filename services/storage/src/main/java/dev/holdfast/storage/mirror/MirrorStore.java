@@ -107,8 +107,8 @@ public record MirrorStore(VolumeDriver driver, String volume) {
     }
 
     /** Deletes the logs that a newer copy has replaced (rule R12), except open generations. */
-    public void tidy(GuestState guest, List<Long> open) throws IOException {
-        deleteClosed(open, log -> CopyRule.mayDelete(log, guest));
+    public void tidy(String node, GuestState guest, List<Long> open) throws IOException {
+        deleteClosed(open, log -> CopyRule.mayDelete(log, node, guest));
     }
 
     /**

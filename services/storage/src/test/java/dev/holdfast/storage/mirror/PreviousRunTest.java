@@ -2,6 +2,8 @@ package dev.holdfast.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.PreviousCopy;
+import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
@@ -12,9 +14,7 @@ import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
-import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.state.Replication;
-import dev.holdfast.core.state.VolumeStatus;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.promotion.MirrorPromotion;
 import dev.holdfast.storage.promotion.Promotion;
@@ -70,12 +70,12 @@ class PreviousRunTest {
     void itsLogStaysUntilThisNodeHasAReplicaOfALaterRun() throws IOException {
         Snapshot later = new Snapshot("later", 2, 1, Duration.ZERO, "a", Store.LIFE);
 
-        store.tidy(guest(Map.of("b", base), true), List.of());
-        store.tidy(guest(Map.of("b", base, "c", later), true), List.of());
+        store.tidy("b", guest(Map.of("b", base), true), List.of());
+        store.tidy("b", guest(Map.of("b", base, "c", later), true), List.of());
         store.deleteNeverReplayed(guest(Map.of("b", base), true), List.of());
         assertThat(log).exists();
 
-        store.tidy(guest(Map.of("b", later), true), List.of());
+        store.tidy("b", guest(Map.of("b", later), true), List.of());
         assertThat(log).doesNotExist();
     }
 
@@ -83,7 +83,7 @@ class PreviousRunTest {
     void aLogThatNoPromotionCanNameGoesOnlyForANewerReplica() throws IOException {
         GuestState guest = guest(Map.of("b", base), false);
 
-        store.tidy(guest, List.of());
+        store.tidy("b", guest, List.of());
         store.deleteNeverReplayed(guest, List.of(5L));
         assertThat(log).exists();
 

@@ -143,7 +143,7 @@ final class VolumeOrders {
             String[] numbers = name.split("-");
             MirrorLog log = volume.logs.get(name);
             CopyRule.WriteLog closed = new CopyRule.WriteLog(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), log.lastCut());
-            if (machine.disk.isReadable() && world.parts.mayDelete(closed, guest)) {
+            if (machine.disk.isReadable() && world.parts.mayDelete(closed, machine.name, guest)) {
                 volume.logs.remove(name);
                 world.rule("R12_LOG_DELETED");
                 world.copies.deleted(guest.name(), machine, "write log " + name, log.content());

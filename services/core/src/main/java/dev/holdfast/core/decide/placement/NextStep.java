@@ -1,6 +1,8 @@
 package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.storage.Branches;
+import dev.holdfast.core.decide.storage.Leftovers;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
@@ -8,7 +9,6 @@ import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.PreviousCopy;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,9 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.storage.Deletions;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
@@ -11,7 +13,6 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Observation;
-import dev.holdfast.core.state.PreviousCopy;
 import dev.holdfast.core.volume.FoundBranch;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.placement;
 
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
@@ -11,7 +12,6 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Discharged;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.PreviousCopy;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;

@@ -3,6 +3,8 @@ package dev.holdfast.core.decide.placement;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.storage.IncompleteSnapshots;
+import dev.holdfast.core.decide.storage.ReplicationCommands;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;

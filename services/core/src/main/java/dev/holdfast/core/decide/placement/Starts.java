@@ -5,6 +5,7 @@ import static dev.holdfast.core.state.Liveness.STOPPED;
 import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.storage.ReplicationCommands;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;

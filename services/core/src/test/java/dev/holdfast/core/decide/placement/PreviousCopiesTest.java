@@ -25,7 +25,7 @@ class PreviousCopiesTest {
         Mirror proof = cluster.db().mirror();
         String generation = cluster.db().generationId();
         assertThat(cluster.startedOn()).isEqualTo("a");
-        assertThat(CopyRule.mayDelete(FIRST_LOG, cluster.db())).isFalse();
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", cluster.db())).isFalse();
 
         cluster.crashUntilFenced("a");
         assertThat(cluster.db().waiting().reason()).startsWith("c has every write from before its restart");
@@ -53,16 +53,18 @@ class PreviousCopiesTest {
     }
 
     @Test
-    void theLogGoesOnlyWhenItsOwnNodeHasAReplicaOfTheNewRunOrAnotherMirrorIsInSync() {
+    void theLogGoesOnlyWhenItsOwnNodeHasAReplicaOfTheNewRun() {
         Cluster cluster = crashed(MirroredCluster.SMALL);
         cluster.replicated("db", "b");
-        assertThat(CopyRule.mayDelete(FIRST_LOG, cluster.db())).isFalse();
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", cluster.db())).isFalse();
         cluster.replicated("db", "c");
-        assertThat(CopyRule.mayDelete(FIRST_LOG, cluster.db())).isTrue();
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", cluster.db())).isTrue();
 
         Cluster other = crashed(MirroredCluster.SMALL);
         MirroredCluster.mirrorOn(other, "b");
-        assertThat(CopyRule.mayDelete(FIRST_LOG, other.db())).isTrue();
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", other.db())).isFalse();
+        other.replicated("db", "c");
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", other.db())).isTrue();
     }
 
     @Test
@@ -115,7 +117,7 @@ class PreviousCopiesTest {
         cluster.beatsFor(Duration.ofSeconds(1));
 
         assertThat(cluster.db().previousCopy()).isEmpty();
-        assertThat(CopyRule.mayDelete(FIRST_LOG, cluster.db())).isFalse();
+        assertThat(CopyRule.mayDelete(FIRST_LOG, "c", cluster.db())).isFalse();
     }
 
     @Test

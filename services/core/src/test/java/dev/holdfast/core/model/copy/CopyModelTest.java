@@ -10,6 +10,8 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.model.Checker;
 import dev.holdfast.core.model.Outcome;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +22,12 @@ class CopyModelTest {
 
     private static final int MOST_STATES = 20_000;
 
+    private static final BiPredicate<CopyRule.WriteLog, GuestState> AS_IT_IS = (log, guest) -> CopyRule.mayDelete(log, "c", guest);
+
     @ParameterizedTest
     @ValueSource(longs = {MirroredCluster.SMALL, MirroredCluster.LARGE})
     void withTheRulesAsTheyAreTheWriteIsKept(long diskBytes) {
-        Outcome outcome = explore(new CopyModel(diskBytes, UnaryOperator.identity(), CopyRule::mayDelete));
+        Outcome outcome = explore(new CopyModel(diskBytes, UnaryOperator.identity(), AS_IT_IS));
 
         assertThat(outcome.trace()).as(outcome.toString()).isEmpty();
         assertThat(outcome.states()).isGreaterThan(1_000);
@@ -49,7 +53,7 @@ class CopyModelTest {
                         ? state
                         : Fold.apply(state, new VolumeEvent.PreviousCopyDropped("db", "c", "forgotten"));
 
-        Outcome outcome = explore(new CopyModel(diskBytes, forgets, CopyRule::mayDelete));
+        Outcome outcome = explore(new CopyModel(diskBytes, forgets, AS_IT_IS));
 
         assertThat(outcome.violation()).isEqualTo("the machine starts without the write");
     }
@@ -57,7 +61,7 @@ class CopyModelTest {
     @Test
     void underRules3TheWriteIsLost() {
         Outcome outcome = explore(
-                new CopyModel(MirroredCluster.SMALL, state -> state.withRules(RulesVersion.V3), CopyRule::mayDelete));
+                new CopyModel(MirroredCluster.SMALL, state -> state.withRules(RulesVersion.V3), AS_IT_IS));
 
         assertThat(outcome.violation()).isEqualTo("the machine starts without the write");
     }

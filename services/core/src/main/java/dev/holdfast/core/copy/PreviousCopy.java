@@ -1,4 +1,4 @@
-package dev.holdfast.core.state;
+package dev.holdfast.core.copy;
 
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;

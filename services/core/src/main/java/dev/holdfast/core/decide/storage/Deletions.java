@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StorageNames;
@@ -94,7 +94,7 @@ public final class Deletions {
     }
 
     /** Only the answer to the newest order counts. */
-    static void take(Turn turn, ReplicaReport.DeletionReport report) {
+    public static void take(Turn turn, ReplicaReport.DeletionReport report) {
         turn.state().storage().deletions().stream()
                 .filter(deletion -> deletion.epoch() == report.epoch()
                         && deletion.node().equals(report.node())

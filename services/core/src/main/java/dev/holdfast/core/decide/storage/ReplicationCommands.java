@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
@@ -64,7 +64,7 @@ public final class ReplicationCommands {
         return Answer.yes(Reason.of("replication-resumed", "the replication of %s goes on", guest.name()));
     }
 
-    static void hold(Turn turn, GuestState guest, Runner runner, boolean hold) {
+    public static void hold(Turn turn, GuestState guest, Runner runner, boolean hold) {
         turn.decide(Rule.OPERATOR, new GuestEvent.HoldReplication(
                 guest.name(), runner.epoch(), runner.node(), runner.incarnation(), hold));
     }

@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ByteSizeText;

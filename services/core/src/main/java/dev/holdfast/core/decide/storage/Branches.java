@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
@@ -16,12 +16,12 @@ import java.time.Duration;
  * by the guest's own policy, and never while the guest does not run: then somebody may need it most. Policies count log
  * time, which stands still while the cluster does: a branch is kept rather longer than too short.
  */
-final class Branches {
+public final class Branches {
 
     private Branches() {}
 
     /** Orders the deletion of one branch that is due, once of each life of its node. False if none is. */
-    static boolean drop(Turn turn, GuestState guest) {
+    public static boolean drop(Turn turn, GuestState guest) {
         for (Branch branch : guest.replication().branches()) {
             NodeState node = turn.state().node(branch.node());
             Reason why = whyDue(turn.state(), guest, branch);

@@ -1,6 +1,7 @@
-package dev.holdfast.core.state;
+package dev.holdfast.core.copy;
 
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.Sorted;
 import java.util.List;
 import java.util.Map;
 

@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.Turn;
@@ -13,7 +13,7 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 
 /** The live volumes that earlier runs and promotions have left on other nodes. They are out of date, and must not stay live. */
-final class Leftovers {
+public final class Leftovers {
 
     /** A damaged volume stays listed for so long after the guest has left it, so that alerts see it. */
     private static final Duration DAMAGE_STAYS = Duration.ofSeconds(5);
@@ -21,7 +21,7 @@ final class Leftovers {
     private Leftovers() {}
 
     /** Orders one of them to be set aside. False if none is due. */
-    static boolean setAside(Turn turn, GuestState guest, Runner runner) {
+    public static boolean setAside(Turn turn, GuestState guest, Runner runner) {
         ClusterState state = turn.state();
         if (guest.lastWriter().epoch() != runner.epoch() || state.frozen() != null) {
             return false;
