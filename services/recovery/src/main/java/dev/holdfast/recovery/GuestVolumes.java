@@ -75,6 +75,9 @@ public interface GuestVolumes {
     /** A new guest runs: from now on what is in its volume is its data, and never that of another new one. */
     void started(String guest) throws IOException;
 
+    /** A machine is started next. If this fails, it must not be. */
+    default void machineStarts(String guest) throws IOException {}
+
     /** A machine writes no more; these are the blocks of a disk that it wrote since each mark. */
     default void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {}
 

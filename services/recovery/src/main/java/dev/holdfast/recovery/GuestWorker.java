@@ -183,6 +183,9 @@ final class GuestWorker implements AutoCloseable {
             unready(order, true, "nothing was started: " + lack.getMessage());
             return;
         }
+        if (order.spec().machine() != null) {
+            node.volumes().machineStarts(volume);
+        }
         switch (guard.start(start)) {
             case Answer.Given<ProcessIdentity> given -> started(order, given.value().pid());
             case Answer.Refused<ProcessIdentity> refused -> {

@@ -124,7 +124,7 @@ public final class ReplicationService implements AutoCloseable {
         this.mirrors = new Mirrors(here);
         this.runs = new OwnedRuns(owner, here, guard, sender, mirrors, retention, placeholders);
         this.replicas = new ReceivedReplicas(owner, driver, mirrors, retention, queues, this.reports::file);
-        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives, mirrors);
+        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives, mirrors, known);
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);

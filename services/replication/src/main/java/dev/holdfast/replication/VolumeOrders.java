@@ -5,13 +5,18 @@ import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.SetAside;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.qemu.command.Tpm;
+import dev.holdfast.qemu.command.UefiFiles;
 import dev.holdfast.replication.mirror.Mirrors;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.BranchDeletion;
@@ -31,6 +36,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Carries out what is ordered about a volume; whatever happens is the report (rule R11). */
 final class VolumeOrders {
@@ -42,6 +51,7 @@ final class VolumeOrders {
     private final ReplicaFloors floors;
     private final ReceiveKill receives;
     private final Mirrors mirrors;
+    private final Function<String, Optional<GuestState>> known;
 
     VolumeOrders(
             String node,
@@ -50,7 +60,9 @@ final class VolumeOrders {
             VolumeDriver driver,
             ReplicaFloors floors,
             ReceiveKill receives,
-            Mirrors mirrors) {
+            Mirrors mirrors,
+            Function<String, Optional<GuestState>> known) {
+        this.known = known;
         this.mirrors = mirrors;
         this.node = node;
         this.incarnation = incarnation;
@@ -94,7 +106,7 @@ final class VolumeOrders {
         Supersession supersession = new Supersession(driver, gate);
         Supersession.Outcome outcome = supersession.run(new Supersession.Command(
                 order.storageName(), order.epoch(), order.incarnation(),
-                order.promoted() == null ? "" : order.promoted()));
+                order.promoted() == null ? "" : order.promoted()), mirroredRun(order));
         return switch (outcome) {
             case Supersession.Outcome.Done done -> new ReplicaReport.SetAsideDone(
                     order.guest(), node, incarnation, order.epoch(), done.aside().map(Aside::name).orElse(""),
@@ -102,6 +114,20 @@ final class VolumeOrders {
             case Supersession.Outcome.Refused refused -> new ReplicaReport.SetAsideFailed(
                     order.guest(), node, incarnation, order.epoch(), refused.refusal().detail());
         };
+    }
+
+    /** Null unless the order says that a mirror holds what a run wrote here. */
+    private Supersession.MirroredRun mirroredRun(SetAside order) {
+        return known.apply(order.guest())
+                .filter(guest -> order.surplus() > 0 && guest.spec().storageName().equals(order.storageName()))
+                .map(guest -> guest.spec().machine())
+                .map(machine -> new Supersession.MirroredRun(order.surplus(), mirroredFiles(machine)))
+                .orElse(null);
+    }
+
+    private static Set<String> mirroredFiles(MachineSpec machine) {
+        Stream<String> disks = machine.disks().stream().filter(disk -> disk.kind() == MachineDisk.Kind.DISK).map(MachineDisk::file);
+        return Stream.concat(disks, Stream.of(Tpm.FOLDER, UefiFiles.variablesOf(machine))).collect(Collectors.toSet());
     }
 
     /** DropAsideDone or DropAsideFailed, for the order at that offset. */

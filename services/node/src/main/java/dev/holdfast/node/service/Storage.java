@@ -83,6 +83,11 @@ final class Storage implements GuestVolumes {
     }
 
     @Override
+    public void machineStarts(String guest) throws IOException {
+        driver.machineStarts(guest);
+    }
+
+    @Override
     public void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {
         driver.machineStopped(guest, disk, written);
     }

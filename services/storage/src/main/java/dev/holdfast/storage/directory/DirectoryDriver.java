@@ -157,7 +157,13 @@ public final class DirectoryDriver implements VolumeDriver {
         ChangeNotes notes = new ChangeNotes(volume(guest).layout);
         if (Entry.Image.isName(disk)) {
             notes.write(notes.describe(disk), written);
+            notes.close();
         }
+    }
+
+    @Override
+    public void machineStarts(String guest) throws IOException {
+        new ChangeNotes(volume(guest).layout).open();
     }
 
     @Override
@@ -200,7 +206,8 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public long roomToPromote(String guest) throws IOException {
-        return newest(guest).map(StoredSnapshot::bytes).orElse(0L) - Standby.held(volume(guest).layout);
+        long toCopy = newest(guest).map(StoredSnapshot::bytes).orElse(0L) - Standby.held(volume(guest).layout);
+        return Math.max(0, toCopy) + new MirrorStore(this, guest).roomToReplay();
     }
 
     @Override
@@ -425,6 +432,11 @@ public final class DirectoryDriver implements VolumeDriver {
     @Override
     public boolean dropLiveHeldBy(String guest, String snapshot) throws IOException {
         return withLive(guest, live -> live.dropHeldBy(snapshot));
+    }
+
+    @Override
+    public boolean dropLiveMirrored(String guest, String snapshot, Set<String> mirrored) throws IOException {
+        return withLive(guest, live -> live.dropMirrored(snapshot, mirrored));
     }
 
     @Override

@@ -5,9 +5,12 @@ import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Sets aside the live volume of a node that lost its guest to a higher epoch, when it returns. What never left the node
@@ -31,6 +34,11 @@ public final class Supersession {
      */
     public record Command(String guest, long epoch, Incarnation incarnation, String promoted) {}
 
+    /**
+     * A run on this node whose mirror was promoted. The mirror holds every acknowledged write to these files and folders.
+     */
+    public record MirroredRun(long epoch, Set<String> files) {}
+
     public sealed interface Outcome {
 
         /** @param aside what diverged; empty if there was no live or nothing in it of its own */
@@ -40,6 +48,11 @@ public final class Supersession {
     }
 
     public Outcome run(Command command) {
+        return run(command, null);
+    }
+
+    /** @param mirrored null if no mirror holds what live does */
+    public Outcome run(Command command, MirroredRun mirrored) {
         try {
             ReplicaFloor asked =
                     new ReplicaFloor(command.epoch(), ReplicaFloor.Purpose.SET_ASIDE, command.incarnation());
@@ -47,13 +60,27 @@ public final class Supersession {
             if (refusal.isEmpty()) {
                 refusal = gate.displaceable(driver, command.guest(), command.epoch());
             }
-            return refusal.isPresent() ? new Outcome.Refused(refusal.get()) : new Outcome.Done(setAside(command));
+            return refusal.isPresent() ? new Outcome.Refused(refusal.get()) : new Outcome.Done(setAside(command, mirrored));
         } catch (IOException e) {
             return new Outcome.Refused(new VolumeRefusal(Reason.IO, Failure.describe(e)));
         }
     }
 
-    private Optional<Aside> setAside(Command command) throws IOException {
+    /** Whether no later run or promotion has touched live, and the other node went on from a snapshot of that run. */
+    private boolean isLeftBy(MirroredRun run, Command command) throws IOException {
+        List<StoredSnapshot> own = driver.snapshots(command.guest());
+        return driver.hasLive(command.guest())
+                && own.stream().anyMatch(each -> each.id().equals(command.promoted()) && each.snapshot().epoch() == run.epoch())
+                && own.getLast().snapshot().epoch() == run.epoch()
+                && driver.origin(command.guest()).filter(made -> made.epoch() > run.epoch()).isEmpty();
+    }
+
+    private Optional<Aside> setAside(Command command, MirroredRun mirrored) throws IOException {
+        if (mirrored != null
+                && isLeftBy(mirrored, command)
+                && driver.dropLiveMirrored(command.guest(), command.promoted(), mirrored.files())) {
+            return Optional.empty();
+        }
         return driver.supersede(command.guest(), command.epoch() + "-superseded", command.promoted());
     }
 }

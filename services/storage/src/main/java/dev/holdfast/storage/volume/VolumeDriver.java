@@ -49,6 +49,9 @@ public interface VolumeDriver {
 
     SnapshotOutcome snapshot(SnapshotRequest request);
 
+    /** A machine is about to be started on the live volume. If this fails, it must not be. */
+    default void machineStarts(String guest) throws IOException {}
+
     /** A machine has just started on the live volume. If it has not written yet, its next snapshot is spared reading all. */
     default void machineStarted(String guest, RunningDisks disks) throws IOException {}
 
@@ -193,6 +196,11 @@ public interface VolumeDriver {
      * @return false, with nothing done, if live holds anything else or the snapshot is not here
      */
     boolean dropLiveHeldBy(String guest, String snapshot) throws IOException;
+
+    /** As {@link #dropLiveHeldBy}, but these files and folders count as held. False too where a branch takes no room of its own. */
+    default boolean dropLiveMirrored(String guest, String snapshot, Set<String> mirrored) throws IOException {
+        return false;
+    }
 
     /**
      * Sets live aside under that name, or deletes it if the snapshot holds all of it. Can be run again after a power cut.

@@ -61,7 +61,7 @@ class DiskReadingTest {
         stop("data.raw");
         reboot();
         reboot();
-        notes.open();
+        store.driver.machineStarts(Store.GUEST);
 
         assertThat(snapshot(2).changedBytes()).hasValue(BLOCK);
         assertThat(read).isEqualTo(BLOCK);
@@ -70,9 +70,9 @@ class DiskReadingTest {
     @Test
     void aWriteWhoseTimeAPowerCutHasLostIsFound() throws IOException {
         stop("system.raw");
-        notes.open();
+        store.driver.machineStarts(Store.GUEST);
         writeAndLosePower("system.raw");
-        notes.open();
+        store.driver.machineStarts(Store.GUEST);
 
         assertThat(snapshot(2).changedBytes()).hasValue(BLOCK);
     }
@@ -81,9 +81,9 @@ class DiskReadingTest {
     void aLaterOrderlyStopDoesNotReviveANoteFromBeforeAPowerCut() throws IOException {
         stop("data.raw");
         reboot();
-        notes.open();
+        store.driver.machineStarts(Store.GUEST);
         writeAndLosePower("data.raw");
-        notes.open();
+        store.driver.machineStarts(Store.GUEST);
         stop("system.raw");
         reboot();
 
@@ -136,7 +136,6 @@ class DiskReadingTest {
             blocks.set(block);
         }
         store.driver.machineStopped(Store.GUEST, disk, Map.of("1-1", blocks));
-        notes.close();
     }
 
     /** All that names this boot names an earlier one from now on. */

@@ -109,7 +109,7 @@ class LogRoomTest {
         Path standby = node.guestFolder().resolve("standby/" + DISK + "/raw");
         Object inode = Files.getAttribute(standby, "unix:ino");
         disk.leaveFree(12 * MIB);
-        assertThat(store.roomToReplay()).isGreaterThan(20 * MIB);
+        assertThat(node.driver.roomToPromote(Store.GUEST)).isGreaterThan(20 * MIB);
 
         for (long epoch = 2; epoch <= 3; epoch++) {
             VolumeRefusal refusal = ((Promotion.Outcome.Refused) promote(epoch)).refusal();
