@@ -6315,7 +6315,7 @@ components:
                     doc: The life of that node.
                   - name: target
                     type: string
-                    doc: Name of the target.
+                    doc: Name of the target. It is the owner itself while that reads a disk whole.
                   - name: snapshot
                     type: Snapshot
                     doc: What is to be there in the end.

@@ -83,7 +83,8 @@ public final class WaitsAreJustified extends Invariant {
                         .filter(named -> !named.nodes().contains(node))
                         .isEmpty())
                 .filter(node -> guest.lastWriter() == null
-                        || model.hasLiveVolume(guest) && !guest.isDamagedOn(guest.lastWriter().node())
+                        || model.hasLiveVolume(guest)
+                                && !guest.isDamagedOn(guest.lastWriter().node())
                         || guest.acceptsAnyLoss()
                         || losesLittle(state, guest, node))
                 .findFirst();

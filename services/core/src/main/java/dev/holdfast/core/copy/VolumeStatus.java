@@ -16,7 +16,12 @@ import java.util.Map;
  * @param earlierOn nodes that have no copy of it yet, and may still hold replicas of a removed guest of its name
  */
 public record VolumeStatus(
-        Map<String, String> damaged, PreviousCopy previous, boolean crashed, boolean mirrorTried, Snapshot accepted, List<String> earlierOn) {
+        Map<String, String> damaged,
+        PreviousCopy previous,
+        boolean crashed,
+        boolean mirrorTried,
+        Snapshot accepted,
+        List<String> earlierOn) {
 
     public static final VolumeStatus NONE = new VolumeStatus(Map.of(), null, false, false, null, List.of());
 
@@ -32,7 +37,8 @@ public record VolumeStatus(
                 previous,
                 crashed,
                 mirrorTried,
-                accepted, earlierOn);
+                accepted,
+                earlierOn);
     }
 
     public VolumeStatus withPrevious(PreviousCopy copy) {

@@ -295,7 +295,8 @@ public final class InPlace {
         return then.command().equals(now.command()) && Objects.equals(then.machine(), now.machine())
                 ? List.of()
                 : List.of(
-                        "The guest had another command or machine when this backup was made. It keeps its present specification.");
+                        "The guest had another command or machine when this backup was made. It keeps its present specification."
+                                + (now.machine() == null ? "" : " A disk that the backup lacks keeps its data."));
     }
 
     private static Rules rulesOf(GuestState guest) {

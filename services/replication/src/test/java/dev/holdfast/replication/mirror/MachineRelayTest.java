@@ -239,8 +239,15 @@ class MachineRelayTest {
                 .get(Store.GUEST);
         BlockingQueue<ReplicaReport> reports = new LinkedBlockingQueue<>();
         Peers peers = new Peers(List::of, List::of, _ -> null, PATIENCE, 0);
-        MirrorNode node = new MirrorNode("b", 
-                owner.driver, () -> folder, peers, _ -> Optional.of(guest), reports::add, _ -> true, () -> PATIENCE);
+        MirrorNode node = new MirrorNode(
+                "b",
+                owner.driver,
+                () -> folder,
+                peers,
+                _ -> Optional.of(guest),
+                reports::add,
+                _ -> true,
+                () -> PATIENCE);
         try (Mirrors mirrors = new Mirrors(node)) {
             MachineMirror mirror = new MachineMirror(node, mirrors, machine, new NoSnapshots());
             try {

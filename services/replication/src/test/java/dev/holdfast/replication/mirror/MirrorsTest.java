@@ -77,7 +77,14 @@ class MirrorsTest {
 
     private Mirrors mirrors() {
         Peers peers = new Peers(List::of, () -> List.of(guest), _ -> null, Duration.ZERO, 0);
-        return new Mirrors(new MirrorNode("b", 
-                store.driver, () -> folder, peers, _ -> Optional.of(guest), _ -> {}, _ -> true, () -> Duration.ZERO));
+        return new Mirrors(new MirrorNode(
+                "b",
+                store.driver,
+                () -> folder,
+                peers,
+                _ -> Optional.of(guest),
+                _ -> {},
+                _ -> true,
+                () -> Duration.ZERO));
     }
 }

@@ -2,12 +2,15 @@ package dev.holdfast.storage.promotion;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +79,11 @@ public final class Supersession {
     }
 
     private Optional<Aside> setAside(Command command, MirroredRun mirrored) throws IOException {
+        Path live = driver.livePath(command.guest());
+        // To the driver, a folder on a failed disk looks absent, and the log would say that it held nothing.
+        if (!Files.notExists(live)) {
+            new FolderCheck(live).requireReadable();
+        }
         if (mirrored != null
                 && isLeftBy(mirrored, command)
                 && driver.dropLiveMirrored(command.guest(), command.promoted(), mirrored.files())) {

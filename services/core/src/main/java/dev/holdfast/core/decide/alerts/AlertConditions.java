@@ -11,6 +11,7 @@ import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.ScrubFindings;
 import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.RoomUse;
@@ -269,6 +270,9 @@ final class AlertConditions {
     }
 
     private void ofCopies(GuestState guest) {
+        ScrubFindings.of(state, guest)
+                .forEach(found ->
+                        add(own(Kind.REPLICATION, guest), found.says() + "; " + found.advice(), Duration.ZERO));
         for (String node : guest.volumes().damaged().keySet()) {
             TroubleId disk = volumesOf(state.node(node));
             add(disk, GuestFindings.damage(guest, node), Duration.ZERO);

@@ -50,6 +50,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
                 .thenComparing(ReadinessRules.readyFirst(state, guest))
                 .thenComparing(untriedFirst(guest))
                 .thenComparing(node -> !guest.isMirroredOn(node))
+                .thenComparing(node -> guest.replication().check(node, false).damage() != null)
                 .thenComparing(Affinity.groupFirst(state, guest))
                 .thenComparing(byFreshness(guest))
                 .thenComparing(askedFirst(guest))

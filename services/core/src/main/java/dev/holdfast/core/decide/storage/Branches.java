@@ -36,8 +36,11 @@ public final class Branches {
 
     static void order(Turn turn, GuestState guest, Branch branch, Reason why, Rule rule) {
         NodeState node = turn.state().node(branch.node());
-        turn.decide(rule, why, text -> new GuestEvent.DropAside(
-                guest.name(), branch.epoch(), branch.node(), node.incarnation(), branch.aside(), text));
+        turn.decide(
+                rule,
+                why,
+                text -> new GuestEvent.DropAside(
+                        guest.name(), branch.epoch(), branch.node(), node.incarnation(), branch.aside(), text));
     }
 
     private static Reason whyDue(ClusterState state, GuestState guest, Branch branch) {

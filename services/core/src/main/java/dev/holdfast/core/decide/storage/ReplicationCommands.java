@@ -31,8 +31,10 @@ public final class ReplicationCommands {
                     Reason.of("guest-migrating", "%s is migrating; ask again when it has arrived", guest.name()));
         }
         Runner runner = ((GuestPhase.Running) guest.phase()).runner();
-        turn.decide(Rule.OPERATOR, new GuestEvent.ReplicateNow(
-                guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
+        turn.decide(
+                Rule.OPERATOR,
+                new GuestEvent.ReplicateNow(
+                        guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
         return Answer.yes(
                 Reason.of("snapshot-ordered", "%s takes a snapshot of %s and sends it", runner.node(), guest.name()));
     }
@@ -65,8 +67,10 @@ public final class ReplicationCommands {
     }
 
     public static void hold(Turn turn, GuestState guest, Runner runner, boolean hold) {
-        turn.decide(Rule.OPERATOR, new GuestEvent.HoldReplication(
-                guest.name(), runner.epoch(), runner.node(), runner.incarnation(), hold));
+        turn.decide(
+                Rule.OPERATOR,
+                new GuestEvent.HoldReplication(
+                        guest.name(), runner.epoch(), runner.node(), runner.incarnation(), hold));
     }
 
     /** An order that is lost with the life of its node is given again to the next one. */

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.decide.AlertedCluster;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.GuestEvent;
@@ -117,6 +118,15 @@ class ScrubRulesTest {
         found("a", true, 0, ROT);
         assertThat(cluster.startedOn()).isEqualTo("b");
         assertThat(cluster.db().replication().checks()).isEmpty();
+    }
+
+    @Test
+    void anAlertNamesTheDiskAndTheRemedy() {
+        raiseRules();
+        AlertedCluster world = new AlertedCluster(cluster);
+        found("a", true, 0, ROT);
+        world.passes(30);
+        assertThat(world.messages()).singleElement().asString().contains("node a", ROT, "guest switchover db");
     }
 
     @Test

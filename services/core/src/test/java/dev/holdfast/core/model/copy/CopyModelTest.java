@@ -22,7 +22,8 @@ class CopyModelTest {
 
     private static final int MOST_STATES = 20_000;
 
-    private static final BiPredicate<CopyRule.WriteLog, GuestState> AS_IT_IS = (log, guest) -> CopyRule.mayDelete(log, "c", guest);
+    private static final BiPredicate<CopyRule.WriteLog, GuestState> AS_IT_IS =
+            (log, guest) -> CopyRule.mayDelete(log, "c", guest);
 
     @ParameterizedTest
     @ValueSource(longs = {MirroredCluster.SMALL, MirroredCluster.LARGE})
@@ -60,8 +61,8 @@ class CopyModelTest {
 
     @Test
     void underRules3TheWriteIsLost() {
-        Outcome outcome = explore(
-                new CopyModel(MirroredCluster.SMALL, state -> state.withRules(RulesVersion.V3), AS_IT_IS));
+        Outcome outcome =
+                explore(new CopyModel(MirroredCluster.SMALL, state -> state.withRules(RulesVersion.V3), AS_IT_IS));
 
         assertThat(outcome.violation()).isEqualTo("the machine starts without the write");
     }
