@@ -97,7 +97,9 @@ final class VolumeOrders {
             if (VolumeRule.isBeforeMigration(order, store.lastMigration())) {
                 throw new IOException("the volume here is of a later live migration");
             }
-            if (order.surplus() > 0 && order.surplus() == store.lastMigration()) {
+            // With a snapshot of that run, the machine has run here: the volume is more than a migration's leftover.
+            if (order.surplus() > 0 && order.surplus() == store.lastMigration()
+                    && driver.snapshots(order.storageName()).stream().noneMatch(own -> own.snapshot().epoch() == order.surplus())) {
                 new Discard(store, gate).run(new ReplicaFloor(order.epoch(), ReplicaFloor.Purpose.SET_ASIDE, order.incarnation()));
             }
         } catch (IOException failed) {

@@ -54,6 +54,7 @@ public final class RefuserIsPassedOver extends Invariant {
                     && rulesAllow(new PlacementModel(before), guest, node)
                     && rulesAllow(new PlacementModel(state), guest, node)
                     && !refused.contains(node)
+                    && !guest.isDamagedOn(node)
                     && !guest.supervised().passedOver().contains(node)
                     && replica.isAtLeast(promote.minimum());
             require(!couldStart, promote.summary() + ", although it refused and " + node + " holds " + replica);

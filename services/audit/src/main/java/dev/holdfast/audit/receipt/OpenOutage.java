@@ -17,6 +17,7 @@ import dev.holdfast.core.event.GuestEvent.RunnerDischarged;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.NodeSuspected;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
@@ -120,6 +121,10 @@ final class OpenOutage {
             case PromotionCompleted completed -> {
                 promoted = line;
                 ends(Step.PROMOTED, line);
+            }
+            case VolumeEvent.VolumeReinstated _ -> {
+                promoted = null;
+                phases.remove(Step.PROMOTED);
             }
             case GuestEvent.StartConfirmed confirmed -> ends(Step.STARTED, line);
             default -> { }

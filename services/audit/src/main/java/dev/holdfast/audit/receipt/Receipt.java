@@ -4,6 +4,7 @@ import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
@@ -185,6 +186,7 @@ public record Receipt(
     /** The record that proved the promoted mirror complete; empty if none was promoted. */
     public Optional<Mirror> mirror() {
         return decisions.reversed().stream()
+                .takeWhile(line -> !(line.decision().event() instanceof VolumeEvent.VolumeReinstated))
                 .flatMap(line -> line.decision().event() instanceof GuestEvent.PromoteReplica order ? Stream.of(order) : Stream.empty())
                 .findFirst()
                 .map(GuestEvent.PromoteReplica::mirror);

@@ -1,6 +1,5 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
@@ -9,7 +8,6 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.view.cost.DryRun;
-import dev.holdfast.view.overview.SnapshotText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,16 +97,15 @@ final class GuestQuestions {
         List<String> facts = new ArrayList<>();
         facts.add(name + " waits: " + PlainReason.of(guest.waiting().reason()) + ".");
         Recovery.of(run, name).ifPresent(result -> facts.add("If you accept, " + result));
-        Optional<PromoteReplica> promotion = Recovery.promotion(run, name);
-        if (promotion.isEmpty()) {
+        Optional<String> source = Recovery.source(run, name);
+        if (source.isEmpty()) {
             // An accepted loss stays in force, and would be that of a snapshot which nobody was shown.
             return Question.impossible("Accepting a loss would not start " + name + " now", facts);
         }
         return new Question(
                 "Start " + name + " without its newest data?",
                 facts,
-                "This cannot be undone. " + name + " goes on from snapshot "
-                        + SnapshotText.of(promotion.get().minimum())
+                "This cannot be undone. " + name + " goes on from " + source.get()
                         + ", and newer data is never merged into it. To lose nothing, bring back the node that has that data.",
                 List.of(),
                 "Accept the loss and start " + name);

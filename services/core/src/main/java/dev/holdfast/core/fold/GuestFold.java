@@ -157,7 +157,7 @@ final class GuestFold {
                 }
                 edit.promotedFrom = e.snapshot().id();
                 if (edit.outage != null) {
-                    edit.outage = edit.outage.atPromoted(out, e.dataLoss(), e.snapshot().toString());
+                    edit.outage = VolumeFold.promoted(state, edit.outage, out, e);
                 }
             }
             case GuestEvent.AttemptVoid e -> {

@@ -14,6 +14,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.state.Sorted;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
@@ -45,7 +46,8 @@ final class VolumeFold {
             // A person who asks for a start may have mended the volume.
             case GuestEvent.GuestRequested _
             when edit.lastWriter != null && edit.runners.isEmpty() ->
-                edit.volumes = edit.volumes.withDamage(edit.lastWriter.node(), null);
+                edit.volumes =
+                        edit.volumes.withDamage(edit.lastWriter.node(), null).withCrashed(false);
             case MirrorEvent.MirrorChanged changed
             when changed.mirror().stage() == Mirror.Stage.IN_SYNC -> edit.volumes = edit.volumes.withPrevious(null);
             default -> {}
@@ -71,6 +73,8 @@ final class VolumeFold {
                 return state.withEpoch(back.epoch());
             }
             case VolumeEvent.PreviousCopyDropped _ -> {
+                // The next copy loses more than was accepted.
+                edit.lossAccepted = false;
                 edit.volumes = edit.volumes.withPrevious(null);
             }
         }
@@ -82,6 +86,18 @@ final class VolumeFold {
         if (state.hasRules(RulesVersion.V4) && state.settings() != null) {
             edit.volumes = edit.volumes.withEarlierOn(state.settings().nodes());
         }
+    }
+
+    /** A promotion that loses nothing does not bring back what an earlier run of the same outage has lost. */
+    static Outage promoted(ClusterState state, Outage outage, Duration elapsed, GuestEvent.PromotionCompleted done) {
+        boolean keepsLoss = state.hasRules(RulesVersion.V4)
+                && Duration.ZERO.equals(done.dataLoss())
+                && outage.promoted() != null
+                && (outage.started() != null || outage.snapshot() == null);
+        return outage.atPromoted(
+                elapsed,
+                keepsLoss ? outage.dataLoss() : done.dataLoss(),
+                done.snapshot().toString());
     }
 
     /** The disk of that node is gone. */
@@ -116,7 +132,9 @@ final class VolumeFold {
     }
 
     private static void started(GuestEdit edit, Runner runner) {
-        if (edit.finalSnapshot != null && !edit.finalSnapshot.owner().equals(runner.node())) {
+        if (edit.finalSnapshot != null
+                && !edit.finalSnapshot.owner().equals(runner.node())
+                && edit.liveCopies.contains(edit.finalSnapshot.owner())) {
             // The node that it has left keeps the last snapshot, which is the newest copy until this run has one.
             edit.replicas = Sorted.with(edit.replicas, edit.finalSnapshot.owner(), edit.finalSnapshot);
         }
@@ -139,7 +157,8 @@ final class VolumeFold {
             boolean isChosen = order.mirror() != null && order.mirror().epoch() < edit.lastWriter.epoch();
             edit.volumes = edit.volumes.withPrevious(previous.withChosenAfter(isChosen ? edit.lastWriter.epoch() : 0));
             // The person has accepted this loss, and not the larger one of an older replica.
-            edit.lossAccepted &= !isChosen;
+            // A second word, after that copy was chosen and did not start, does give it up.
+            edit.lossAccepted &= !isChosen || previous.chosenAfter() == edit.lastWriter.epoch();
         }
     }
 

@@ -53,13 +53,17 @@ class MirrorsTest {
     }
 
     @Test
-    void oneGoesOnceAReplicaHoldsItsWrites() {
+    void oneGoesOnceAReplicaOnItsOwnNodeHoldsItsWrites() {
         try (Mirrors mirrors = mirrors()) {
             mirrors.tidy();
             assertThat(log).exists();
 
             Snapshot newer = new Snapshot("s", 1, 9, Duration.ZERO, "a", Store.LIFE);
             guest = guest.edited(edit -> edit.replicas = Map.of("c", newer));
+            mirrors.tidy();
+            assertThat(log).exists();
+
+            guest = guest.edited(edit -> edit.replicas = Map.of("b", newer, "c", newer));
             mirrors.tidy();
             assertThat(log).doesNotExist();
         }

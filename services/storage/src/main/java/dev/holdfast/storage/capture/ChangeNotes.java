@@ -93,6 +93,13 @@ public record ChangeNotes(VolumeLayout layout) {
                 && heading.endsWith(" " + identity(describe(image)));
     }
 
+    /** A running machine's writes may reach the disk without their mtime, so its note must not outlast them. */
+    public void forget(String image) throws IOException {
+        if (Files.deleteIfExists(place(image))) {
+            Durable.sync(layout.changes());
+        }
+    }
+
     /** Nothing writes to the volume until {@link #open}. The notes that count now outlast a reboot. */
     public void close() throws IOException {
         Path closed = layout.changes().resolve(CLOSED);

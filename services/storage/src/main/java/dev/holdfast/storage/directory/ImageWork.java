@@ -76,6 +76,7 @@ final class ImageWork {
         for (String disk : machine == null ? List.<String>of() : machine.files()) {
             if (Image.isName(disk)) {
                 tracking(notes.describe(disk));
+                notes.forget(disk);
             }
         }
     }

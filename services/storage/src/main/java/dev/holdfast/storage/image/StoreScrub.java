@@ -12,7 +12,6 @@ import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -103,38 +102,41 @@ public final class StoreScrub {
             return true;
         }
         progress.damaged("its stored " + where);
-        // The owner's live disk has another block there, so its next snapshot needs no whole reading to replace this
-        // one.
-        if (isNewest && (index == null || Files.notExists(layout.live()))) {
+        if (isNewest) {
             store.unreadable(image, page, new WrongContent(where));
         }
         return false;
     }
 
+    /**
+     * The checksum alone proves nothing: all states of a block that ends with its own CRC-32C, as file systems write them, have the
+     * same one. So the copy must be of the same version too, which the live disk cannot show.
+     */
     private Optional<ByteBuffer> goodCopy(String disk, Page index, int block) throws IOException {
-        try (DirectFile standby = DirectFile.open(Standby.raw(layout, disk), Pace.NONE);
-                DirectFile live = DirectFile.openLive(layout.live(), disk, Pace.NONE)) {
-            for (DirectFile file : List.of(standby, live)) {
-                Optional<ByteBuffer> bytes = file.readPadded(block).filter(read -> index.matches(block, read));
-                if (bytes.isPresent()) {
-                    return bytes.map(DirectFile::copyOf);
-                }
-            }
-        }
-        return fromOtherSnapshot(store.folder(disk, page), index, block);
-    }
-
-    /** One that came whole has slots of its own. */
-    private static Optional<ByteBuffer> fromOtherSnapshot(PageFolder folder, Page index, int block) throws IOException {
+        PageFolder folder = store.folder(disk, page);
+        Optional<Path> ofStandby = Standby.pageIn(layout, disk, page).map(folder::index);
         for (Path file : folder.indexes()) {
             Optional<Page> other =
-                    PageFolder.readDirect(file, Pace.NONE).filter(each -> each.sum(block) == index.sum(block));
-            Optional<ByteBuffer> bytes = other.isEmpty() ? Optional.empty() : folder.readDirect(other.get(), block);
+                    PageFolder.readDirect(file, Pace.NONE).filter(each -> each.version(block) == index.version(block));
+            if (other.isEmpty()) {
+                continue;
+            }
+            // A snapshot that came whole has slots of its own.
+            Optional<ByteBuffer> bytes = folder.readDirect(other.get(), block);
+            if (bytes.isEmpty() && ofStandby.equals(Optional.of(file))) {
+                bytes = fromStandby(disk, block);
+            }
             if (bytes.filter(read -> index.matches(block, read)).isPresent()) {
                 return bytes;
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<ByteBuffer> fromStandby(String disk, int block) throws IOException {
+        try (DirectFile standby = DirectFile.open(Standby.raw(layout, disk), Pace.NONE)) {
+            return standby.readPadded(block).map(DirectFile::copyOf);
+        }
     }
 
     private boolean rewrite(PageFolder folder, Page index, int block, Optional<ByteBuffer> good) throws IOException {

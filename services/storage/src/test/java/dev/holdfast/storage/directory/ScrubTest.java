@@ -20,8 +20,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,12 +156,44 @@ class ScrubTest {
     }
 
     @Test
-    void aRottenStoreIsHealedFromTheStandbyOrTheLiveDisk() throws IOException {
+    void aRottenStoreIsHealedFromTheStandby() throws IOException {
         Scrubs.rot(stored(target), BLOCK);
-        Files.delete(stored(owner));
         assertThat(Scrubs.ask(target)).isEqualTo(proven(1));
-        assertThat(Scrubs.ask(owner)).isEqualTo(proven(DATA / BLOCK));
         assertThat(owner.stream(Optional.empty(), first.id())).isEqualTo(target.stream(Optional.empty(), first.id()));
+    }
+
+    @Test
+    void theRottenStoreOfTheOwnerIsHealedByItsNextSnapshot() throws IOException {
+        Scrubs.rot(stored(owner), BLOCK);
+        assertThat(Scrubs.ask(owner).damage()).contains(DISK, "is damaged near byte");
+        Scrubs.transfer(owner, target, snapshot());
+        owner.driver.retain(Store.GUEST, 1, Set.of());
+        assertThat(Scrubs.ask(owner).damage()).isNull();
+        assertAFailoverHasEveryByte();
+    }
+
+    @Test
+    void aLaterStateWithTheSameChecksumHealsNothing() throws IOException {
+        writeBlockThatEndsWithItsChecksum();
+        Scrubs.transfer(owner, target, snapshot());
+        long slot = Files.size(stored(target)) - BLOCK;
+        writeBlockThatEndsWithItsChecksum();
+        Scrubs.transfer(owner, target, snapshot());
+        Scrubs.rot(stored(target), slot);
+
+        CopyCheck check = Scrubs.ask(target);
+
+        assertThat(check.damage()).contains(DISK, "is damaged near byte 0");
+        assertAFailoverHasEveryByte();
+    }
+
+    private void writeBlockThatEndsWithItsChecksum() throws IOException {
+        byte[] bytes = new byte[BLOCK];
+        random.nextBytes(bytes);
+        CRC32C sum = new CRC32C();
+        sum.update(bytes, 0, BLOCK - Integer.BYTES);
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(BLOCK - Integer.BYTES, (int) sum.getValue());
+        Files.write(owner.live().resolve(DISK), bytes, StandardOpenOption.WRITE);
     }
 
     @ParameterizedTest

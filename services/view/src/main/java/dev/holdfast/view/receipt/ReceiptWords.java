@@ -200,7 +200,7 @@ public final class ReceiptWords {
         }
         return "Node " + kept.node() + " came back and " + (kept.aside().isEmpty()
                 ? "had no unreplicated data."
-                : (receipt.mirror().isPresent() ? "kept its old volume as '" : "kept its unreplicated data as '")
+                : (receipt.mirror().isPresent() && receipt.loss().isNothing() ? "kept its old volume as '" : "kept its unreplicated data as '")
                         + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
                         + second(kept.line().at()) + ").");
     }

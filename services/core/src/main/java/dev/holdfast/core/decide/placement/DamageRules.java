@@ -6,6 +6,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.VolumeEvent;
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
@@ -17,6 +18,8 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * A live volume that is missing, unreadable, read-only or full while its node lives (rule R11). The guest goes to its mirror, or
@@ -89,6 +92,7 @@ final class DamageRules {
                 && state.node(runner.node()).isLive()
                 && !state.isHalted()
                 && !state.isHeld()
+                && state.coldStart() == null
                 && hasUsableCopy(state, guest, state.node(runner.node()));
         if (leaves) {
             turn.decide(
@@ -109,18 +113,21 @@ final class DamageRules {
         if (candidates.ranked().stream().anyMatch(guest::isMirroredOn)) {
             return true;
         }
-        if (candidates.best() == null) {
+        String best = candidates.best();
+        if (best == null
+                || guest.isDamagedOn(best)
+                || Promotions.newerElsewhere(state, guest, best).isPresent()) {
             return false;
         }
         Duration limit = guest.spec().lossLimit();
-        Snapshot replica = guest.replicas().get(candidates.best());
+        Snapshot replica = guest.replicas().get(best);
+        // The time that a usual stop may take counts as lost too.
+        Duration stop = Collections.min(List.of(guest.spec().stopGrace(), GuestSpec.DEFAULT_STOP_GRACE));
+        Duration stoppedBy =
+                owner.sentAt().plus(state.settings().timing().beat()).plus(stop);
         return limit == null
                 || replica.epoch() == guest.lastWriter().epoch()
-                        && owner.sentAt()
-                                        .plus(state.settings().timing().beat())
-                                        .minus(replica.takenAt())
-                                        .compareTo(limit)
-                                <= 0;
+                        && stoppedBy.minus(replica.takenAt()).compareTo(limit) <= 0;
     }
 
     static Reason cause(GuestState guest, String node) {

@@ -115,7 +115,7 @@ final class Promotions {
         return obstacle;
     }
 
-    private static Optional<Reason> newerElsewhere(ClusterState state, GuestState guest, String best) {
+    static Optional<Reason> newerElsewhere(ClusterState state, GuestState guest, String best) {
         return GuestLinks.awaited(state, guest, best)
                 .map(node -> Reason.of(
                         "link-may-return",

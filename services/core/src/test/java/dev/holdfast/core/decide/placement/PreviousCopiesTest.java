@@ -96,6 +96,20 @@ class PreviousCopiesTest {
     }
 
     @Test
+    void aPersonCanGiveUpAMirrorThatKeepsFailing() {
+        Cluster cluster = crashed(MirroredCluster.SMALL);
+        cluster.crashUntilFenced("a");
+        cluster.ask(new OperatorCommand.AcceptLoss("db"));
+        cluster.orders.promoteFailed(cluster.last(GuestEvent.PromoteReplica.class));
+        cluster.ask(new OperatorCommand.AcceptLoss("db"));
+        cluster.beatsFor(Duration.ofSeconds(5));
+        cluster.orders.promoteFailed(cluster.last(GuestEvent.PromoteReplica.class));
+        cluster.beatsFor(Duration.ofSeconds(10));
+
+        assertThat(cluster.db().previousCopy()).isEmpty();
+    }
+
+    @Test
     void aPromotionThatFailsForAMomentIsTriedAgainWithoutAsking() {
         Cluster cluster = crashed(MirroredCluster.SMALL);
         cluster.crashUntilFenced("a");
