@@ -113,8 +113,10 @@ public final class ValueCodec {
     private IndexedRecord older(IndexedRecord value, PublishedSchema writing) {
         byte[] bytes = bytes(writing.id(), value);
         try {
-            return downgrades.computeIfAbsent(writing.id(), unused -> new GenericDatumReader<>(schema, writing.schema()))
+            IndexedRecord older = downgrades.computeIfAbsent(writing.id(), unused -> new GenericDatumReader<>(schema, writing.schema()))
                     .read(null, DecoderFactory.get().binaryDecoder(bytes, HEAD, bytes.length - HEAD, null));
+            UnionBranches.requireSame(value, older, writing.schema());
+            return older;
         } catch (IOException | AvroRuntimeException e) {
             throw BindingException.notInForce(value.get(SUMMARY), writing.subject() + " version " + writing.version(), e);
         }
