@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CampaignTest {
 
-    /** A log that is read again after disarming, a stop beside a full pool, a replaced node of a group, and a late cut of a stopped node. */
+    /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. */
     @ParameterizedTest
-    @ValueSource(longs = {1162, 1762, 8771, 9516})
+    @ValueSource(longs = {1162, 1762, 5491, 8771, 9516})
     void rareCoincidencesEndWell(long seed) {
         Told told = new Told();
 

@@ -143,7 +143,7 @@ public final class Affinity {
             boolean isExpected = other.isWanted()
                     && !guest.hasNewestVolumeOn(node)
                     && (other.move() == null
-                            ? place(other) == null && other.hasNewestVolumeOn(node)
+                            ? place(other) == null && other.hasNewestVolumeOn(node) && !other.isDamagedOn(node)
                             : node.equals(other.move().to()));
             if (other.mayRunOn(node) || (isExpected || node.equals(other.destination())) && !isOverdue(state, other)) {
                 return beside(node, other);
