@@ -23,6 +23,8 @@ public final class ColdStartInTime extends Invariant {
     private final Map<String, String> awaited = new TreeMap<>();
     /** Those whose strict rules were not met on their node. They may leave it, which loses nothing. */
     private final Set<String> misplaced = new TreeSet<>();
+    /** Those that may restart from their mirror. */
+    private final Set<String> mirrored = new TreeSet<>();
     /** When a guest with an order or a strict rule last had to wait. */
     private final Map<String, Duration> excused = new TreeMap<>();
 
@@ -34,6 +36,7 @@ public final class ColdStartInTime extends Invariant {
         for (GuestState guest : before.guests().values()) {
             if (guest.phase() instanceof GuestPhase.Running running && canReturn(before, guest, running.runner().node())) {
                 awaited.put(guest.name(), running.runner().node());
+                guest.completeMirror().ifPresent(_ -> mirrored.add(guest.name()));
                 if (isMisplaced(new PlacementModel(before), guest, running.runner().node())) {
                     misplaced.add(guest.name());
                 }
@@ -68,11 +71,14 @@ public final class ColdStartInTime extends Invariant {
         new TreeMap<>(awaited).forEach((name, writer) -> {
             GuestState guest = state.guests().get(name);
             boolean isBack = !writer.equals(absent);
+            if (guest.volumes().mirrorTried()) {
+                mirrored.add(name);
+            }
             boolean promoted = guest.phase() instanceof GuestPhase.Promoting || guest.phase() instanceof GuestPhase.Promoted
                     || guest.runners().stream().anyMatch(runner -> !runner.node().equals(writer));
             // It follows a partner with its last increment, or restarts from its mirror once the wait is over.
             boolean losesNothing = misplaced.contains(name) || guest.move() != null && model.hasStrictRule(guest)
-                    || guest.volumes().mirrorTried() && elapsed.compareTo(shortestWait) >= 0;
+                    || mirrored.contains(name) && elapsed.compareTo(shortestWait) >= 0;
             if (promoted && !(isBack && losesNothing) && (isBack || elapsed.compareTo(shortestWait) < 0)) {
                 fail(name + " of " + writer + " is promoted " + elapsed.toMillis() + " ms into a cold start without " + absent);
             }

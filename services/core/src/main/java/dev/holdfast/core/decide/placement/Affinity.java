@@ -188,6 +188,9 @@ public final class Affinity {
                 && !member.replicas().containsKey(node)) {
             return Reason.of("no-replica", "%s holds no replica", node);
         }
+        if (refusal == null && member.hasNewestVolumeOn(node) && member.isDamagedOn(node)) {
+            return DamageRules.cause(member, node);
+        }
         if (refusal == null && member.lacks().containsKey(node)) {
             return Reason.of("node-lacks", "%s %s", node, member.lacks().get(node));
         }

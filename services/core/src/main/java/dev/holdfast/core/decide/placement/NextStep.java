@@ -174,7 +174,8 @@ public final class NextStep {
         return node.closed() != null
                 || state.hasRules(RulesVersion.V4) && Affinity.refusalByApart(state, guest, node.name()) != null
                 || guest.move() == null && !writer.equals(node.name()) && guest.hasNewestVolumeOn(writer) && state.node(writer).isLive()
-                        && !guest.asideAsked().containsKey(writer) && !guest.isDamagedOn(writer);
+                        && !guest.asideAsked().containsKey(writer) && !guest.isDamagedOn(writer)
+                        && !(guest.volumes().mirrorTried() && guest.isMirroredOn(node.name()));
     }
 
     private static boolean whenHanding(Turn turn, GuestState guest, GuestPhase.Handing handing) {
