@@ -88,16 +88,7 @@ public final class GuestProcesses {
         if (hangs > 0) {
             world.struck(Fault.START_HANGS);
         }
-        guard.in(hangs + world.chance.millis(1, 20), () -> onceDiskAnswers(() -> launch(entry, by, answer)));
-    }
-
-    /** A repair ends the hang early. */
-    private void onceDiskAnswers(Runnable action) {
-        if (machine.diskHangs() > 0) {
-            guard.in(Math.min(machine.diskHangs(), Chance.SECOND), () -> onceDiskAnswers(action));
-        } else {
-            action.run();
-        }
+        guard.in(Math.max(hangs, machine.diskHangs()) + world.chance.millis(1, 20), () -> launch(entry, by, answer));
     }
 
     private void launch(Entry entry, Incarnation by, Answer answer) {

@@ -21,7 +21,7 @@ final class GuestStrikes {
             refuse(machine, chance, lasts);
             return;
         }
-        List<String> there = machine.guard == null || machine.life == null
+        List<String> there = machine.guard == null || machine.life == null || machine.life.incarnation() == null
                 ? List.of()
                 : machine.guard.guests().names();
         if (there.isEmpty()) {
