@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
@@ -99,6 +100,7 @@ final class VolumeOrders {
             }
             // With a snapshot of that run, the machine has run here: the volume is more than a migration's leftover.
             if (order.surplus() > 0 && order.surplus() == store.lastMigration()
+                    && known.apply(order.guest()).map(CopyRule::isStillSurplus).orElse(true)
                     && driver.snapshots(order.storageName()).stream().noneMatch(own -> own.snapshot().epoch() == order.surplus())) {
                 new Discard(store, gate).run(new ReplicaFloor(order.epoch(), ReplicaFloor.Purpose.SET_ASIDE, order.incarnation()));
             }
@@ -122,6 +124,7 @@ final class VolumeOrders {
     private Supersession.MirroredRun mirroredRun(SetAside order) {
         return known.apply(order.guest())
                 .filter(guest -> order.surplus() > 0 && guest.spec().storageName().equals(order.storageName()))
+                .filter(CopyRule::isStillSurplus)
                 .map(guest -> guest.spec().machine())
                 .map(machine -> new Supersession.MirroredRun(order.surplus(), mirroredFiles(machine)))
                 .orElse(null);

@@ -20,7 +20,7 @@ class CampaignTest {
 
     /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. */
     @ParameterizedTest
-    @ValueSource(longs = {1162, 1762, 5491, 8771, 9516, 13747, 13899, 14811})
+    @ValueSource(longs = {1162, 1762, 5491, 8771, 9516, 13747, 13899, 14811, 18939})
     void rareCoincidencesEndWell(long seed) {
         Told told = new Told();
 

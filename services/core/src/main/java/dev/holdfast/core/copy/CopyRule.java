@@ -62,6 +62,14 @@ public final class CopyRule {
         return guest.replicas().values().stream().anyMatch(copy -> copy.epoch() >= epoch);
     }
 
+    /** Whether an order to delete such a volume still holds. It may be carried out late, when the newer copies have failed. */
+    public static boolean isStillSurplus(GuestState guest) {
+        return guest.waiting() == null
+                && (guest.lastWriter() == null
+                        || guest.hasNewestVolumeOn(guest.lastWriter().node())
+                                && !guest.isDamagedOn(guest.lastWriter().node()));
+    }
+
     /**
      * Whether the snapshots of an owner may take the place of this replica, without a branch.
      *

@@ -170,7 +170,9 @@ final class VolumeOrders {
             Volume volume = machine.disk.volume(guest);
             world.invariants.volume(new VolumeChange.SetAside(guest, machine.name, order.epoch(), replication.inUse(guest)));
             Volume.Stored promoted = order.promoted() == null ? null : volume.find(order.promoted());
-            boolean diverged = volume.live != null && order.surplus() == 0 && (promoted == null || !promoted.content().holds(volume.live));
+            GuestState known = world.committed().guests().get(guest);
+            boolean isSurplus = order.surplus() > 0 && known != null && CopyRule.isStillSurplus(known);
+            boolean diverged = volume.live != null && !isSurplus && (promoted == null || !promoted.content().holds(volume.live));
             Content live = volume.live;
             if (diverged) {
                 volume.makeBranch();
