@@ -86,7 +86,10 @@ public final class DemoCluster implements AutoCloseable {
         String profile = settings.timing().isQuick() ? Timing.FAST.profile() : settings.profile();
         Blueprint plain = Blueprint.of(NODES, profile).secured(settings.secure());
         LocalCluster cluster = LocalCluster.create(folder, pools.map(made -> plain.on(made.dataset())).orElse(plain));
-        cluster.nodes().forEach(node -> ConfigFile.ignoreDiskShare(node.folder().nodeYaml()));
+        // infra/ci/commits-beside runs this on the jars of an old release, which has no such setting.
+        if (!Boolean.getBoolean("holdfast.comparing")) {
+            cluster.nodes().forEach(node -> ConfigFile.ignoreDiskShare(node.folder().nodeYaml()));
+        }
         return cluster;
     }
 
