@@ -182,9 +182,13 @@ final class MachineUnderLoad implements AutoCloseable {
 
     /** As a person who sees that the node is off. That saves the wait for its silence. */
     void confirmOff(String node) {
+        confirmOff(cluster, node, PATIENCE);
+    }
+
+    static void confirmOff(TestCluster cluster, String node, Duration patience) {
         cluster.await(
                 node + " is fenced",
-                PATIENCE,
+                patience,
                 () -> cluster.state()
                         .map(state -> state.node(node).liveness())
                         .filter(liveness -> liveness == Liveness.FENCED

@@ -8,7 +8,6 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Liveness;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.operations.local.Waiting;
@@ -185,16 +184,7 @@ class MirrorIT {
 
     /** As a person who sees that the node is off. That saves the wait for its silence, which the first test has. */
     private void confirmOff(String node) {
-        cluster.await(
-                node + " is fenced",
-                PATIENCE,
-                () -> cluster.state()
-                        .map(state -> state.node(node).liveness())
-                        .filter(liveness -> liveness == Liveness.FENCED
-                                || liveness == Liveness.SUSPECT
-                                        && cluster.ask(new OperatorCommand.ConfirmOff(node))
-                                                .accepted())
-                        .isPresent());
+        MachineUnderLoad.confirmOff(cluster, node, PATIENCE);
     }
 
     private void shortenColdStartWait() {
