@@ -2072,7 +2072,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: node.heartbeats-value
       x-version: 5
-      x-derived-id: 1249279136
+      x-derived-id: 1315628166
       schema:
         type: record
         name: NodeHeartbeatsValue
@@ -2357,6 +2357,93 @@ components:
                             type: boolean
                             doc: Whether its broker is in sync and its decision maker or standby has caught up.
                     doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know them.'
+                    default: null
+                  - name: guard
+                    type:
+                      - 'null'
+                      - type: record
+                        name: GuardReport
+                        doc: What a guard says in a heartbeat of its node.
+                        fields:
+                          - name: heard
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: HeardGuard
+                                doc: What a voter's guard says of another node's guard.
+                                fields:
+                                  - name: promised
+                                    type: boolean
+                                    doc: 'True: it withholds its word for a fence of that node. False: it releases the node.'
+                                  - name: unheardMs
+                                    type: long
+                                    doc: For how many milliseconds that guard has not asked for a promise, up to an hour.
+                                      0 while it asks.
+                                  - name: services
+                                    type:
+                                      type: enum
+                                      name: ServicesState
+                                      doc: 'What a guard knows of the services of its node. RUNNING: they talk to it. RESTARTING:
+                                        they ended or stood still, and no heartbeat has been acknowledged since. DISK_HANGS:
+                                        they are away, and a disk of the guests completes nothing.'
+                                      symbols:
+                                        - RUNNING
+                                        - RESTARTING
+                                        - DISK_HANGS
+                                    doc: What its last ask said of its services.
+                                  - name: incarnation
+                                    type:
+                                      - 'null'
+                                      - Incarnation
+                                    doc: The incarnation of its last ask. Null while that node's heartbeats tell the same.
+                                    default: null
+                                  - name: clockNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: That node's witness clock at its last ask, in nanoseconds. Null as the incarnation
+                                      is.
+                                    default: null
+                            doc: The guards that have asked it for promises, by node. A node that is missing is released.
+                          - name: covered
+                            type: boolean
+                            doc: Whether enough voters promise that its own guests would outlive the log.
+                          - name: paths
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: PeerPaths
+                                doc: The network paths from one guard to a voter's guard.
+                                fields:
+                                  - name: working
+                                    type: int
+                                    doc: On how many of its addresses that guard answers.
+                                  - name: lost
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Its addresses that have answered before, and do not now.
+                            doc: The paths to each other voter, by node.
+                          - name: contact
+                            type:
+                              - 'null'
+                              - type: record
+                                name: GuardContact
+                                doc: What other guards need to reach a guard.
+                                fields:
+                                  - name: key
+                                    type: string
+                                    doc: 'Its public key, which is new at each of its starts: X25519, X.509 encoding, base64.'
+                                  - name: addresses
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: The IPv4 addresses of its host, beside the node's own.
+                            doc: How it is reached. Null while the others know that.
+                            default: null
+                    doc: 'What its guard promises and hears. Null: it gives no promises, and so releases every node.'
                     default: null
               - type: record
                 name: Lapsed
@@ -6814,7 +6901,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1163342362
+      x-derived-id: 2022107401
       schema:
         type: record
         name: ClusterEventsValue
@@ -6862,7 +6949,8 @@ components:
                               holds a replica and does not run the guest backs it up; backups are proven. POWER_FENCING: only
                               the log orders a cut, by a tested level. ROLES: the leading roles leave the busiest node. WATCHDOG:
                               a watchdog device must reset its machine in time. LOG_GAP: a longer gap of the log raises the
-                              lease of profile quick.'
+                              lease of profile quick. PROMISES: a node that sends no heartbeats to a moving log gets promises
+                              for a limited time.'
                             symbols:
                               - R1_INCARNATION
                               - R6_SILENCE
@@ -6889,6 +6977,7 @@ components:
                               - ROLES
                               - WATCHDOG
                               - LOG_GAP
+                              - PROMISES
                           doc: The rule by which it was decided.
                         - name: input
                           type:
@@ -7544,6 +7633,99 @@ components:
                                           doc: Whether its broker is in sync and its decision maker or standby has caught
                                             up.
                                   doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know them.'
+                                  default: null
+                                - name: guard
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: GuardReport
+                                      doc: What a guard says in a heartbeat of its node.
+                                      fields:
+                                        - name: heard
+                                          type:
+                                            type: map
+                                            values:
+                                              type: record
+                                              name: HeardGuard
+                                              doc: What a voter's guard says of another node's guard.
+                                              fields:
+                                                - name: promised
+                                                  type: boolean
+                                                  doc: 'True: it withholds its word for a fence of that node. False: it releases
+                                                    the node.'
+                                                - name: unheardMs
+                                                  type: long
+                                                  doc: For how many milliseconds that guard has not asked for a promise, up
+                                                    to an hour. 0 while it asks.
+                                                - name: services
+                                                  type:
+                                                    type: enum
+                                                    name: ServicesState
+                                                    doc: 'What a guard knows of the services of its node. RUNNING: they talk
+                                                      to it. RESTARTING: they ended or stood still, and no heartbeat has been
+                                                      acknowledged since. DISK_HANGS: they are away, and a disk of the guests
+                                                      completes nothing.'
+                                                    symbols:
+                                                      - RUNNING
+                                                      - RESTARTING
+                                                      - DISK_HANGS
+                                                  doc: What its last ask said of its services.
+                                                - name: incarnation
+                                                  type:
+                                                    - 'null'
+                                                    - Incarnation
+                                                  doc: The incarnation of its last ask. Null while that node's heartbeats
+                                                    tell the same.
+                                                  default: null
+                                                - name: clockNs
+                                                  type:
+                                                    - 'null'
+                                                    - long
+                                                  doc: That node's witness clock at its last ask, in nanoseconds. Null as
+                                                    the incarnation is.
+                                                  default: null
+                                          doc: The guards that have asked it for promises, by node. A node that is missing
+                                            is released.
+                                        - name: covered
+                                          type: boolean
+                                          doc: Whether enough voters promise that its own guests would outlive the log.
+                                        - name: paths
+                                          type:
+                                            type: map
+                                            values:
+                                              type: record
+                                              name: PeerPaths
+                                              doc: The network paths from one guard to a voter's guard.
+                                              fields:
+                                                - name: working
+                                                  type: int
+                                                  doc: On how many of its addresses that guard answers.
+                                                - name: lost
+                                                  type:
+                                                    type: array
+                                                    items: string
+                                                  doc: Its addresses that have answered before, and do not now.
+                                          doc: The paths to each other voter, by node.
+                                        - name: contact
+                                          type:
+                                            - 'null'
+                                            - type: record
+                                              name: GuardContact
+                                              doc: What other guards need to reach a guard.
+                                              fields:
+                                                - name: key
+                                                  type: string
+                                                  doc: 'Its public key, which is new at each of its starts: X25519, X.509
+                                                    encoding, base64.'
+                                                - name: addresses
+                                                  type:
+                                                    type: array
+                                                    items: string
+                                                  doc: The IPv4 addresses of its host, beside the node's own.
+                                          doc: How it is reached. Null while the others know that.
+                                          default: null
+                                  doc: 'What its guard promises and hears. Null: it gives no promises, and so releases every
+                                    node.'
                                   default: null
                             doc: That first beat.
                           - name: offset
@@ -11205,13 +11387,27 @@ components:
                           - name: damage
                             type: string
                             doc: Where it is, for people.
+                      - type: record
+                        name: PromisesEnded
+                        doc: The other guards promise a silent node nothing more. Its guests end and it is fenced, unless
+                          it sends a heartbeat first.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The incarnation that is silent.
+                          - name: reason
+                            type: string
+                            doc: What has lasted too long.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1539964065
+      x-derived-id: 1649195815
       schema:
         type: record
         name: ClusterStateValue
@@ -13029,6 +13225,97 @@ components:
                             doc: Memory that machines can have on the node in all, those that run there included, in bytes.
                     doc: 'Its last check of which guests it can start. Null: it never reported one.'
                     default: null
+                  - name: guard
+                    type:
+                      - 'null'
+                      - type: record
+                        name: GuardReport
+                        doc: What a guard says in a heartbeat of its node.
+                        fields:
+                          - name: heard
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: HeardGuard
+                                doc: What a voter's guard says of another node's guard.
+                                fields:
+                                  - name: promised
+                                    type: boolean
+                                    doc: 'True: it withholds its word for a fence of that node. False: it releases the node.'
+                                  - name: unheardMs
+                                    type: long
+                                    doc: For how many milliseconds that guard has not asked for a promise, up to an hour.
+                                      0 while it asks.
+                                  - name: services
+                                    type:
+                                      type: enum
+                                      name: ServicesState
+                                      doc: 'What a guard knows of the services of its node. RUNNING: they talk to it. RESTARTING:
+                                        they ended or stood still, and no heartbeat has been acknowledged since. DISK_HANGS:
+                                        they are away, and a disk of the guests completes nothing.'
+                                      symbols:
+                                        - RUNNING
+                                        - RESTARTING
+                                        - DISK_HANGS
+                                    doc: What its last ask said of its services.
+                                  - name: incarnation
+                                    type:
+                                      - 'null'
+                                      - Incarnation
+                                    doc: The incarnation of its last ask. Null while that node's heartbeats tell the same.
+                                    default: null
+                                  - name: clockNs
+                                    type:
+                                      - 'null'
+                                      - long
+                                    doc: That node's witness clock at its last ask, in nanoseconds. Null as the incarnation
+                                      is.
+                                    default: null
+                            doc: The guards that have asked it for promises, by node. A node that is missing is released.
+                          - name: covered
+                            type: boolean
+                            doc: Whether enough voters promise that its own guests would outlive the log.
+                          - name: paths
+                            type:
+                              type: map
+                              values:
+                                type: record
+                                name: PeerPaths
+                                doc: The network paths from one guard to a voter's guard.
+                                fields:
+                                  - name: working
+                                    type: int
+                                    doc: On how many of its addresses that guard answers.
+                                  - name: lost
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: Its addresses that have answered before, and do not now.
+                            doc: The paths to each other voter, by node.
+                          - name: contact
+                            type:
+                              - 'null'
+                              - type: record
+                                name: GuardContact
+                                doc: What other guards need to reach a guard.
+                                fields:
+                                  - name: key
+                                    type: string
+                                    doc: 'Its public key, which is new at each of its starts: X25519, X.509 encoding, base64.'
+                                  - name: addresses
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: The IPv4 addresses of its host, beside the node's own.
+                            doc: How it is reached. Null while the others know that.
+                            default: null
+                    doc: 'What its guard promises and hears, as its last heartbeat says. Null: it gives no promises.'
+                    default: null
+                  - name: promisesEnded
+                    type: boolean
+                    doc: Whether the other guards promise it nothing until it sends a heartbeat again.
+                    default: false
               - type: record
                 name: GuestState
                 doc: A guest as the log shows it.
@@ -15141,7 +15428,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1780003250
+      x-derived-id: 1479119494
       schema:
         type: record
         name: AuditJournalValue
@@ -15251,7 +15538,8 @@ components:
                                     a replica and does not run the guest backs it up; backups are proven. POWER_FENCING: only
                                     the log orders a cut, by a tested level. ROLES: the leading roles leave the busiest node.
                                     WATCHDOG: a watchdog device must reset its machine in time. LOG_GAP: a longer gap of the
-                                    log raises the lease of profile quick.'
+                                    log raises the lease of profile quick. PROMISES: a node that sends no heartbeats to a
+                                    moving log gets promises for a limited time.'
                                   symbols:
                                     - R1_INCARNATION
                                     - R6_SILENCE
@@ -15278,6 +15566,7 @@ components:
                                     - ROLES
                                     - WATCHDOG
                                     - LOG_GAP
+                                    - PROMISES
                                 doc: The rule by which it was decided.
                               - name: input
                                 type: Position
@@ -15939,6 +16228,99 @@ components:
                                                   up.
                                         doc: 'The leading roles that a voter holds. Null: it is no voter, or does not know
                                           them.'
+                                        default: null
+                                      - name: guard
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: GuardReport
+                                            doc: What a guard says in a heartbeat of its node.
+                                            fields:
+                                              - name: heard
+                                                type:
+                                                  type: map
+                                                  values:
+                                                    type: record
+                                                    name: HeardGuard
+                                                    doc: What a voter's guard says of another node's guard.
+                                                    fields:
+                                                      - name: promised
+                                                        type: boolean
+                                                        doc: 'True: it withholds its word for a fence of that node. False:
+                                                          it releases the node.'
+                                                      - name: unheardMs
+                                                        type: long
+                                                        doc: For how many milliseconds that guard has not asked for a promise,
+                                                          up to an hour. 0 while it asks.
+                                                      - name: services
+                                                        type:
+                                                          type: enum
+                                                          name: ServicesState
+                                                          doc: 'What a guard knows of the services of its node. RUNNING: they
+                                                            talk to it. RESTARTING: they ended or stood still, and no heartbeat
+                                                            has been acknowledged since. DISK_HANGS: they are away, and a
+                                                            disk of the guests completes nothing.'
+                                                          symbols:
+                                                            - RUNNING
+                                                            - RESTARTING
+                                                            - DISK_HANGS
+                                                        doc: What its last ask said of its services.
+                                                      - name: incarnation
+                                                        type:
+                                                          - 'null'
+                                                          - Incarnation
+                                                        doc: The incarnation of its last ask. Null while that node's heartbeats
+                                                          tell the same.
+                                                        default: null
+                                                      - name: clockNs
+                                                        type:
+                                                          - 'null'
+                                                          - long
+                                                        doc: That node's witness clock at its last ask, in nanoseconds. Null
+                                                          as the incarnation is.
+                                                        default: null
+                                                doc: The guards that have asked it for promises, by node. A node that is missing
+                                                  is released.
+                                              - name: covered
+                                                type: boolean
+                                                doc: Whether enough voters promise that its own guests would outlive the log.
+                                              - name: paths
+                                                type:
+                                                  type: map
+                                                  values:
+                                                    type: record
+                                                    name: PeerPaths
+                                                    doc: The network paths from one guard to a voter's guard.
+                                                    fields:
+                                                      - name: working
+                                                        type: int
+                                                        doc: On how many of its addresses that guard answers.
+                                                      - name: lost
+                                                        type:
+                                                          type: array
+                                                          items: string
+                                                        doc: Its addresses that have answered before, and do not now.
+                                                doc: The paths to each other voter, by node.
+                                              - name: contact
+                                                type:
+                                                  - 'null'
+                                                  - type: record
+                                                    name: GuardContact
+                                                    doc: What other guards need to reach a guard.
+                                                    fields:
+                                                      - name: key
+                                                        type: string
+                                                        doc: 'Its public key, which is new at each of its starts: X25519,
+                                                          X.509 encoding, base64.'
+                                                      - name: addresses
+                                                        type:
+                                                          type: array
+                                                          items: string
+                                                        doc: The IPv4 addresses of its host, beside the node's own.
+                                                doc: How it is reached. Null while the others know that.
+                                                default: null
+                                        doc: 'What its guard promises and hears. Null: it gives no promises, and so releases
+                                          every node.'
                                         default: null
                                   doc: That first beat.
                                 - name: offset
@@ -19636,6 +20018,20 @@ components:
                                 - name: damage
                                   type: string
                                   doc: Where it is, for people.
+                            - type: record
+                              name: PromisesEnded
+                              doc: The other guards promise a silent node nothing more. Its guests end and it is fenced, unless
+                                it sends a heartbeat first.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The incarnation that is silent.
+                                - name: reason
+                                  type: string
+                                  doc: What has lasted too long.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

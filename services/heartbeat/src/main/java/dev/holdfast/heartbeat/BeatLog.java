@@ -96,6 +96,13 @@ public final class BeatLog implements AutoCloseable {
         return Optional.ofNullable(newest);
     }
 
+    /** Goes to the end of the log without reading it, for an incarnation that is resumed. */
+    public void skipToEnd() {
+        consumer.assign(List.of(LOG_PARTITION));
+        consumer.seekToEnd(List.of(LOG_PARTITION));
+        consumer.position(LOG_PARTITION);
+    }
+
     /** Null if somebody else wrote it. */
     private KnownBeat verified(ConsumerRecord<byte[], byte[]> record) {
         return isOf(node, record)
@@ -126,7 +133,7 @@ public final class BeatLog implements AutoCloseable {
                 .isEmpty();
     }
 
-    /** Goes on reading in a thread of its own until closed. Call after {@link #readToEnd}. */
+    /** Goes on reading in a thread of its own until closed. Call after {@link #readToEnd} or {@link #skipToEnd}. */
     public void follow() {
         loop.begin();
     }

@@ -68,6 +68,8 @@ public final class Heart implements AutoCloseable {
     private final AtomicBoolean over = new AtomicBoolean();
     private final Ticks beats;
     private final Ticks feeds;
+    /** Null for a guard of an older release. */
+    private volatile Announcer announcer;
     /** When the lease ends and when the guard kills, on the lease clock: for readers that must never hold the heart up. */
     private volatile Duration leaseEnd = Duration.ZERO;
 
@@ -126,6 +128,17 @@ public final class Heart implements AutoCloseable {
         public Duration witness() {
             return witnessClock.now();
         }
+    }
+
+    /** Before it begins: its guard holds the lease, and hears of each beat first. */
+    public void announceTo(Announcer promising) {
+        announcer = promising;
+        beating.announceTo(promising);
+    }
+
+    /** Before it begins: goes on with an incarnation whose guard is armed, after the beat with that number. */
+    public void resumeAfter(long lastSeq) {
+        beating.resumeAfter(lastSeq);
     }
 
     /** Sends the first beat and goes on from there. */
@@ -211,6 +224,9 @@ public final class Heart implements AutoCloseable {
     /** One tick of the thread that sends heartbeats. */
     void beat() {
         if (isHeldBack()) {
+            if (announcer != null) {
+                announcer.pause();
+            }
             return;
         }
         switch (beating.beat()) {
@@ -219,6 +235,7 @@ public final class Heart implements AutoCloseable {
                 noteLease();
                 noteSettings(send.beat());
             }
+            case Beating.Beat.Withheld() -> { }
             case Beating.Beat.Over(Lapsed.Reason reason, String detail) -> end(reason, detail);
         }
     }

@@ -131,8 +131,9 @@ public final class RecoveryService implements AutoCloseable {
     }
 
     private void read() {
-        reader.pollKept(checkIn).forEach(this::take);
+        // Before the poll: a log that refuses this reader is no failure of recovery.
         guard.checkIn(node.incarnation());
+        reader.pollKept(checkIn).forEach(this::take);
     }
 
     private void take(Received received) {

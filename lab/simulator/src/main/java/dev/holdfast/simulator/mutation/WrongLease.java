@@ -85,6 +85,9 @@ class WrongLease implements Lease {
     }
 
     @Override
+    public void leaveToGuard() {}
+
+    @Override
     public void lapse(Lapsed.Reason why) {
         reason = reason == null ? why : reason;
     }

@@ -226,6 +226,7 @@ public final class Life extends Services {
                 at(pausedUntil() + timing().beat().toNanos(), this::beat);
                 act(Trap.Place.BEFORE_SEND, () -> send(send, at));
             }
+            case Beating.Beat.Withheld() -> in(timing().beat().toNanos(), this::beat);
             case Beating.Beat.Over(Lapsed.Reason reason, String detail) -> lapse(reason, detail);
         }
     }

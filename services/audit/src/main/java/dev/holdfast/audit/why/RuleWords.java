@@ -35,6 +35,7 @@ public final class RuleWords {
             case POWER_FENCING -> "only the log orders a cut of power, and only by a tested level";
             case ROLES -> "the leading roles leave the busiest node";
             case WATCHDOG -> "a watchdog device must reset its machine in time";
+            case PROMISES -> "a node that sends no heartbeats keeps its guests for a limited time";
             case LOG_GAP -> "a longer gap of the log raises the lease of profile quick";
             case BACKUP -> "a node that holds a replica and does not run the guest backs it up; a test restore proves a backup";
             case ALERT -> "one live node sends each alert; another is named if it fails or does not report within 60 s";

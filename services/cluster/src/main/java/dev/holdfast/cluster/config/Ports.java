@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** TCP ports of a node, the same on every node: nodes differ by address, never by port. */
+/** Ports of a node, the same on every node: nodes differ by address, never by port. */
 public final class Ports {
     /** Kafka clients and replication between brokers. */
     public static final int BROKER = 19092;
@@ -24,7 +24,10 @@ public final class Ports {
     /** Screens, serial lines and logs of guests; open only while a viewer is expected. */
     public static final int VIEWERS = 19089;
 
-    /** Every port of a node that others use; all of them are relayed between nodes. */
+    /** Promises between guards; the only UDP port. */
+    public static final int GUARD = 19088;
+
+    /** Every TCP port of a node that others use; all of them are relayed between nodes. */
     public static final List<Integer> ALL = List.of(BROKER, CONTROLLER, REPLICATION, HTTP);
 
     private static final Map<ServiceName, Integer> APART =

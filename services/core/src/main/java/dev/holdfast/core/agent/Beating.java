@@ -6,6 +6,9 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import java.util.Map;
@@ -44,6 +47,9 @@ public final class Beating {
         /** Send it; its acknowledgement renews the lease from {@code leaseSentAt} by what it names. */
         record Send(Heartbeat beat, Duration leaseSentAt) implements Beat {}
 
+        /** The guard has not allowed this one. */
+        record Withheld() implements Beat {}
+
         /** No more beats. */
         record Over(Lapsed.Reason reason, String detail) implements Beat {}
     }
@@ -61,6 +67,12 @@ public final class Beating {
         record Over(Lapsed.Reason reason, String detail) implements Feeding {}
     }
 
+    /** A guard that holds the lease itself, and exchanges promises. */
+    public interface PromisingGuard {
+        /** What that heartbeat must say for the guard; empty if it must not be sent. */
+        Optional<GuardReport> beforeHeartbeat(HeartbeatNotice notice);
+    }
+
     /** The newest own beat that the log took. */
     private record Acked(long seq, long offset) {}
 
@@ -75,7 +87,10 @@ public final class Beating {
     private final AtomicReference<Acked> acked = new AtomicReference<>(new Acked(0, -1));
     private volatile String guardKind;
     private volatile Supplier<NodeRoles> roles = () -> null;
+    /** Null for a guard of an older release. */
+    private volatile PromisingGuard guard;
     private volatile long seq;
+    private volatile long resumedAfter;
     private Duration clocksApart;
 
     /**
@@ -122,6 +137,23 @@ public final class Beating {
         roles = held;
     }
 
+    /** Before the first beat: each beat is announced to that guard, which keeps the lease once it is armed. */
+    public void announceTo(PromisingGuard promising) {
+        guard = promising;
+    }
+
+    /** Before the first beat: goes on with an incarnation whose guard is armed, after the beat with that number. */
+    public void resumeAfter(long lastSeq) {
+        seq = lastSeq;
+        resumedAfter = lastSeq;
+        lease.leaveToGuard();
+    }
+
+    /** Whether an earlier process began this incarnation. */
+    public boolean isResumed() {
+        return resumedAfter > 0;
+    }
+
     /** What its beats name now. */
     public Timing timing() {
         return pace.named();
@@ -145,11 +177,20 @@ public final class Beating {
         // The guests last: one that is named here was not yet reported stopped at sentAt (rule R10).
         Map<String, Long> guests = running.get();
         Pace.Settings named = pace.toName();
+        GuardReport report = null;
+        if (guard != null) {
+            HeartbeatNotice notice =
+                    new HeartbeatNotice(seq + 1, last.seq(), named.timing().lease(), PromiseTimes.of(named.timing()));
+            report = guard.beforeHeartbeat(notice).orElse(null);
+            if (report == null) {
+                return new Beat.Withheld();
+            }
+        }
         seq++;
         Heartbeat beat = new Heartbeat(
                 pulse.node(), pulse.topicId(), pulse.incarnation(), pulse.bootId(), seq, quoted, last.seq(),
                 last.offset(), witnessSentAt, named.timing().lease(), named.timing().wd(), guardKind,
-                named.version(), guests, pool.in(seq), host.in(seq), roles.get());
+                named.version(), guests, pool.in(seq), host.in(seq), roles.get(), report);
         lease.sent(leaseSentAt, beat.lease());
         return new Beat.Send(beat, leaseSentAt);
     }
@@ -192,7 +233,7 @@ public final class Beating {
 
     /** How many beats were sent after the newest that the log took. */
     public long unacknowledged() {
-        return seq - acked.get().seq();
+        return seq - Math.max(resumedAfter, acked.get().seq());
     }
 
     /** Whether the guard may be fed now, or armed: opening is a pet. */
@@ -209,6 +250,9 @@ public final class Beating {
     /** The guard has taken that feeding, or was armed with it. */
     public void fed(Feeding.Feed feeding) {
         pace.fed(feeding.wd());
+        if (guard != null) {
+            lease.leaveToGuard();
+        }
     }
 
     /** Ends the lease for a reason that only others can see. */
@@ -216,7 +260,7 @@ public final class Beating {
         lease.lapse(reason);
     }
 
-    /** Whether the lease is held. */
+    /** Whether the lease is held by the log's acknowledgements. */
     public boolean holdsLease() {
         return lease.isHeld(clocks.lease());
     }

@@ -28,7 +28,7 @@ public final class Feeder {
      * @return whether this call armed the guard
      */
     public boolean feed(Feed feeding) {
-        boolean arming = !armed;
+        boolean arming = !armed && !beating.isResumed();
         boolean accepted = arming ? guard.arm(feeding) : guard.feed(feeding);
         if (!accepted) {
             return false;

@@ -1,6 +1,7 @@
 package dev.holdfast.core.agent;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replaced;
 
 /** Which incarnation a node may begin (rule R1). */
@@ -56,6 +57,11 @@ public final class IncarnationRule {
         return new Next.Begin(sameBoot
                 ? new Incarnation(newest.boot(), newest.k() + 1)
                 : new Incarnation(newest.boot() + 1, 1));
+    }
+
+    /** Whether the log has ended that incarnation, so that it must not be resumed (rule R7). */
+    public static boolean isOver(Incarnation held, NodeState known) {
+        return known.incarnation() != null && !held.isNewerThan(known.incarnation()) && !known.isActing(held);
     }
 
     private static Next firstOf(Incarnation onLog, Replaced replaced) {

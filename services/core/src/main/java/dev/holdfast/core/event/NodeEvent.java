@@ -14,7 +14,7 @@ public sealed interface NodeEvent extends Event
         permits NodeEvent.NodeJoined, NodeEvent.NodeLapsed, NodeEvent.NodeSuspected, NodeEvent.ImpersonationRejected,
                 NodeEvent.SuspicionCleared, NodeEvent.NodeFenced, NodeEvent.NodeDraining, NodeEvent.MaintenanceBegun,
                 NodeEvent.MaintenanceEnded, NodeEvent.NodeShuttingDown, NodeEvent.PoolChanged, NodeEvent.NodeReplaced,
-                NodeEvent.BeatRefused, NodeEvent.NodeChecked, FenceEvent, RoleEvent, WatchdogEvent {
+                NodeEvent.BeatRefused, NodeEvent.NodeChecked, NodeEvent.PromisesEnded, FenceEvent, RoleEvent, WatchdogEvent {
 
     String node();
 
@@ -73,6 +73,14 @@ public sealed interface NodeEvent extends Event
         @Override
         public String summary() {
             return node + "/" + incarnation + " sends heartbeats again";
+        }
+    }
+
+    /** The other guards promise this node nothing more, so its guests end and it is fenced, unless it beats again. */
+    record PromisesEnded(String node, Incarnation incarnation, String reason) implements NodeEvent {
+        @Override
+        public String summary() {
+            return node + "/" + incarnation + " gets no more promises: " + reason;
         }
     }
 

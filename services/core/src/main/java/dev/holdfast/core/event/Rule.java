@@ -51,5 +51,7 @@ public enum Rule {
     /** A watchdog device must reset its machine in time. */
     WATCHDOG,
     /** A longer gap of the log raises the lease of profile quick. */
-    LOG_GAP
+    LOG_GAP,
+    /** A node that sends no heartbeats to a moving log gets promises for a limited time: V7. */
+    PROMISES
 }

@@ -105,7 +105,8 @@ public final class Fold {
             case NodeEvent.NodeSuspected suspected ->
                 suspectedGuests(outageBegins(state, node), node).withNode(node.with(Liveness.SUSPECT));
             case NodeEvent.SuspicionCleared cleared ->
-                outageCancelled(state, node).withNode(node.with(Liveness.LIVE));
+                outageCancelled(state, node).withNode(node.with(Liveness.LIVE).withPromisesEnded(false));
+            case NodeEvent.PromisesEnded _ -> state.withNode(node.withPromisesEnded(true));
             case NodeEvent.NodeFenced fenced ->
                 fencedGuests(outageBegins(state, node), node, fenced.storedText()).withNode(node.with(Liveness.FENCED));
             case NodeEvent.NodeDraining draining -> triedAgain(state, node).withNode(node.withDraining());

@@ -9,6 +9,7 @@ import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.RoleState;
 import dev.holdfast.core.state.Base;
 import dev.holdfast.core.state.Liveness;
@@ -45,6 +46,8 @@ public final class NodeEdit {
     public RoleState roles;
     public WatchdogState watchdog;
     public NodeReadiness readiness;
+    public GuardReport guard;
+    public boolean promisesEnded;
 
     public NodeEdit(NodeState node) {
         name = node.name();
@@ -72,6 +75,8 @@ public final class NodeEdit {
         roles = node.roles();
         watchdog = node.watchdog();
         readiness = node.readiness();
+        guard = node.guard();
+        promisesEnded = node.promisesEnded();
     }
 
     /** What every accepted beat says of its node. */
@@ -87,12 +92,14 @@ public final class NodeEdit {
         pool = beat.pool() == null && stillHolds ? pool : beat.pool();
         host = beat.host() == null ? host : beat.host();
         bases = Map.of();
+        guard = beat.guard() == null ? null : beat.guard().withoutContact();
+        promisesEnded = false;
     }
 
     public NodeState done() {
         return new NodeState(
                 name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq,
                 firstSeq, sentAt, silence, guardKind, settingsVersion, running, pool, host, bases,
-                refused, replaced, fencing, roles, watchdog, readiness);
+                refused, replaced, fencing, roles, watchdog, readiness, guard, promisesEnded);
     }
 }

@@ -9,5 +9,7 @@ public enum Lapse {
     /** The services said so themselves. */
     GIVEN_UP,
     /** The guard was told to end. */
-    GUARD_ENDING
+    GUARD_ENDING,
+    /** Neither an acknowledgement nor promises renewed the lease that the guard held. */
+    LEASE_OVER
 }

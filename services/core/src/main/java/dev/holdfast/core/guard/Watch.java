@@ -43,7 +43,8 @@ public sealed interface Watch {
         return denied != null ? denied : new Step.To(Armed.fed(incarnation, left, wd, now, now));
     }
 
-    private static Step.Denied outOfRange(Duration left, Duration wd) {
+    /** Why the guard cannot be fed with those times; null if it can. */
+    static Step.Denied outOfRange(Duration left, Duration wd) {
         if (wd.compareTo(SHORTEST_WD) < 0 || wd.compareTo(LONGEST_WD) > 0) {
             return new Step.Denied(
                     Refusal.INVALID, "wd: " + wd + " is not within " + SHORTEST_WD + " to " + LONGEST_WD);

@@ -12,7 +12,7 @@ import java.time.Duration;
  * ungranted, granted --clock reaches the end, or told so--> lapsed (for ever)
  * </pre>
  *
- * One lock orders acknowledgements, lapse and permission to feed.
+ * Once it is left to the guard, the clock makes no lapse. One lock orders acknowledgements, lapse and permission to feed.
  */
 public final class ChainedLease implements Lease {
 
@@ -22,6 +22,7 @@ public final class ChainedLease implements Lease {
     /** When the first beat of the present, shorter length was sent: those from before it renew nothing any more. */
     private Duration shorterSince;
     private boolean granted;
+    private boolean leftToGuard;
     private Lapsed.Reason lapsed;
 
     @Override
@@ -55,12 +56,17 @@ public final class ChainedLease implements Lease {
 
     @Override
     public synchronized boolean isHeld(Duration now) {
-        return lapsed == null && granted && !runsOutAt(now);
+        return lapsed == null && granted && !runsOutAt(now) && now.compareTo(until) < 0;
     }
 
     @Override
     public synchronized boolean mayFeed(Duration now, Duration wd) {
         return isHeld(now) && now.compareTo(until.minus(wd)) < 0;
+    }
+
+    @Override
+    public synchronized void leaveToGuard() {
+        leftToGuard = true;
     }
 
     @Override
@@ -90,7 +96,7 @@ public final class ChainedLease implements Lease {
     }
 
     private boolean runsOutAt(Duration now) {
-        if (now.compareTo(until) >= 0) {
+        if (!leftToGuard && now.compareTo(until) >= 0) {
             lapse(Lapsed.Reason.LEASE_EXPIRED);
         }
         return lapsed != null;

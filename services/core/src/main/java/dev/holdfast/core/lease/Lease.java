@@ -39,6 +39,9 @@ public interface Lease {
     /** Whether the guard may be fed: the lease outlives the watchdog that feeding would wind up (rule R5). */
     boolean mayFeed(Duration now, Duration wd);
 
+    /** From now on the guard alone makes an end final. It may keep the lease by promises, so this one may run out and return. */
+    void leaveToGuard();
+
     /** Ends the lease for another reason than its clock. The first reason stands. */
     void lapse(Lapsed.Reason reason);
 

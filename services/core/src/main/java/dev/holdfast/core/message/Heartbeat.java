@@ -3,6 +3,7 @@ package dev.holdfast.core.message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.Map;
  *     not looked yet, or keeps volumes in directories and has nothing new to say of them
  * @param host what the node has for virtual machines, when that is news; null: as it was said before
  * @param roles the leading roles of a voter; null if it does not know them
+ * @param guard what its guard promises and hears; null if it gives no promises, which releases every node
  */
 public record Heartbeat(
         String node,
@@ -46,12 +48,22 @@ public record Heartbeat(
         Map<String, Long> running,
         PoolHealth pool,
         MachineHost host,
-        NodeRoles roles)
+        NodeRoles roles,
+        GuardReport guard)
         implements NodeMessage {
 
     public Heartbeat {
         seen = Sorted.map(seen);
         running = Sorted.map(running);
+    }
+
+    /** One of a node whose guard gives no promises. */
+    public Heartbeat(
+            String node, String topicId, Incarnation incarnation, String bootId, long seq, Map<String, Seen> seen, long ackedSeq,
+            long ackedOffset, Duration sentAt, Duration lease, Duration wd, String guardKind, long settingsVersion,
+            Map<String, Long> running, PoolHealth pool, MachineHost host, NodeRoles roles) {
+        this(node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, lease, wd, guardKind, settingsVersion,
+                running, pool, host, roles, null);
     }
 
     /** One that says nothing new of what the node has for virtual machines. */
@@ -78,7 +90,14 @@ public record Heartbeat(
     public Heartbeat with(Duration otherLease, Duration otherWd) {
         return new Heartbeat(
                 node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, otherLease, otherWd, guardKind,
-                settingsVersion, running, pool, host, roles);
+                settingsVersion, running, pool, host, roles, guard);
+    }
+
+    /** The beat with another report of its guard. */
+    public Heartbeat with(GuardReport other) {
+        return new Heartbeat(
+                node, topicId, incarnation, bootId, seq, seen, ackedSeq, ackedOffset, sentAt, lease, wd, guardKind,
+                settingsVersion, running, pool, host, roles, other);
     }
 
     /** How long something of its node may run after it, unless a later one reached the log. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * A timing profile of the lease protocol.
  *
- * @param profile name of the profile; {@code fast}, {@code default}, {@code careful}, {@code quick}, or a name of one's own
+ * @param profile name of the profile; {@code fast}, {@code default}, {@code careful}, {@code quick}, {@code rapid}, or a name of one's own
  * @param beat interval between two heartbeats of a node
  * @param lease how long an acknowledged heartbeat entitles its node to run guests, from its sending
  * @param wd watchdog timeout: guests are dead at the latest this long after the guard was last fed
@@ -23,6 +23,9 @@ public record Timing(
 
     /** While the gap of the cluster's log is not measured. {@link TimingRule#leaseFor} gives the lease for one that is. */
     public static final Timing QUICK = ofMillis("quick", 500, 6_000, 1_500, 250, 500);
+
+    /** Its lease does not outlast a failover of Kafka. Promises keep it meanwhile. */
+    public static final Timing RAPID = ofMillis("rapid", 250, 1_750, 1_000, 125, 500);
 
     /** What Kafka takes to go on without a broker that led everything; measured, see docs/benchmarks.md. */
     private static final Duration LOG_FAILOVER = Duration.ofSeconds(4);
@@ -46,6 +49,16 @@ public record Timing(
     /** Whether its lease may follow from the measured gap of the log. */
     public boolean isQuick() {
         return QUICK.profile.equals(profile);
+    }
+
+    /** Whether its lease may be shorter than a failover of Kafka. */
+    public boolean isRapid() {
+        return RAPID.profile.equals(profile);
+    }
+
+    /** The same under another name. */
+    public Timing withProfile(String other) {
+        return new Timing(other, beat, lease, wd, feed, margin, rho);
     }
 
     /** The same with another lease. */
@@ -89,8 +102,9 @@ public record Timing(
             case "default" -> DEFAULT;
             case "careful" -> CAREFUL;
             case "quick" -> QUICK;
+            case "rapid" -> RAPID;
             default -> throw new IllegalArgumentException(
-                    "profile '" + profile + "': known profiles are fast, default, careful, quick");
+                    "profile '" + profile + "': known profiles are fast, default, careful, quick, rapid");
         };
     }
 

@@ -19,6 +19,7 @@ import java.util.List;
  * lease  at most 5 min                                                  or nobody is ever fenced
  * </pre>
  *
+ * Profile rapid leaves Kafka's gap to promises: its lease is at least 1.5 s, and so are wd + margin.
  * T, what a silent node is given, is lease + wd + margin; witnesses have to live T x (1 + rho) / (1 - rho) of it.
  */
 public final class TimingRule {
@@ -31,6 +32,8 @@ public final class TimingRule {
     public static final Duration SHORTEST_MARGIN = Duration.ofMillis(250);
     public static final Duration LONGEST_MARGIN = Duration.ofSeconds(60);
     public static final Duration LONGEST_LEASE = Duration.ofMinutes(5);
+    private static final Duration SHORTEST_RAPID_LEASE = Duration.ofMillis(1_500);
+    private static final Duration LATE_KILL = Duration.ofMillis(1_500);
     public static final double SMALLEST_RHO = 0.0005;
 
     private TimingRule() {}
@@ -53,7 +56,11 @@ public final class TimingRule {
     /** All that is not safe about it; empty if it may be run with. The gap of the log is null if it was not measured. */
     public static List<Unsafe> unsafe(Timing timing, MeasuredGap measured) {
         List<Unsafe> found = new ArrayList<>();
-        checkLease(timing, gap(timing, measured), found);
+        if (timing.isRapid()) {
+            checkRapid(timing, found);
+        } else {
+            checkLease(timing, gap(timing, measured), found);
+        }
         atLeast("wd", timing.wd(), SHORTEST_WD, "a watchdog device counts whole seconds", found);
         atMost("wd", timing.wd(), LONGEST_WD, "no guard can be set to more", found);
         atLeast("margin", timing.margin(), SHORTEST_MARGIN, margin(timing), found);
@@ -99,6 +106,20 @@ public final class TimingRule {
 
     private static Duration fed(Timing timing, Duration gap) {
         return ceiling(timing.beat().plus(timing.feed()).plus(gap).toNanos() / (1 - timing.rho()));
+    }
+
+    /** Whether guests would end at a failover of Kafka unless guards keep their lease by promises. */
+    public static boolean needsPromises(Timing timing) {
+        return timing.isRapid() && timing.lease().compareTo(leaseFor(timing, null)) < 0;
+    }
+
+    private static void checkRapid(Timing timing, List<Unsafe> found) {
+        atMost("lease", timing.lease(), LONGEST_LEASE, "a node is fenced after its lease at the earliest", found);
+        atLeast("lease", timing.lease(), SHORTEST_RAPID_LEASE, "guests must outlive a gap of one second in the network", found);
+        if (needsPromises(timing)) {
+            atLeast("margin", timing.margin(), LATE_KILL.minus(timing.wd()),
+                    "wd " + text(timing.wd()) + " + margin must be " + text(LATE_KILL) + ", which a late kill may take", found);
+        }
     }
 
     private static void checkLease(Timing timing, Duration gap, List<Unsafe> found) {

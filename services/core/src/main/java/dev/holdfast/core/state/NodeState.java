@@ -13,6 +13,7 @@ import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.RoleState;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,8 @@ import java.util.function.Consumer;
  * @param roles its leading roles; null if its heartbeats never named them
  * @param watchdog tests of its watchdog device; null if there was none
  * @param readiness its last check of which guests it can start; null if it never reported one
+ * @param guard what its guard promises and hears, as its last beat says; null if it gives no promises
+ * @param promisesEnded the other guards promise it nothing until it beats again
  */
 public record NodeState(
         String name,
@@ -72,7 +75,9 @@ public record NodeState(
         NodeFencing fencing,
         RoleState roles,
         WatchdogState watchdog,
-        NodeReadiness readiness) {
+        NodeReadiness readiness,
+        GuardReport guard,
+        boolean promisesEnded) {
 
     /** So many beats of an incarnation may pass before it has looked at its pool; one that names none then has none. */
     public static final int BEATS_UNTIL_LOOKED = 60;
@@ -80,6 +85,18 @@ public record NodeState(
     public NodeState {
         running = Sorted.map(running);
         bases = Sorted.map(bases);
+    }
+
+    /** One whose guard gives no promises. */
+    public NodeState(
+            String name, Incarnation incarnation, String bootId, Liveness liveness, boolean draining, boolean maintenance,
+            ShutdownPolicy shutdown, PoolVerdict poolVerdict, long lastOffset, long lastSeq, long firstSeq, Duration sentAt,
+            Duration silence, String guardKind, long settingsVersion, Map<String, Long> running, PoolHealth pool, MachineHost host,
+            Map<String, Base> bases, Incarnation refused, Replaced replaced, NodeFencing fencing, RoleState roles,
+            WatchdogState watchdog, NodeReadiness readiness) {
+        this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
+                sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, fencing, roles, watchdog,
+                readiness, null, false);
     }
 
     /** One of which nothing is known that is for virtual machines. */
@@ -252,6 +269,14 @@ public record NodeState(
 
     public NodeState withReadiness(NodeReadiness next) {
         return edit(edit -> edit.readiness = next);
+    }
+
+    public NodeState withGuard(GuardReport next) {
+        return edit(edit -> edit.guard = next);
+    }
+
+    public NodeState withPromisesEnded(boolean next) {
+        return edit(edit -> edit.promisesEnded = next);
     }
 
     NodeState withBases(Map<String, Base> next) {

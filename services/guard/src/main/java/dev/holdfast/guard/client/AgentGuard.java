@@ -2,8 +2,12 @@ package dev.holdfast.guard.client;
 
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PeerList;
 import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.Reply;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,6 +35,16 @@ public interface AgentGuard extends Watchdog, AutoCloseable {
     Answer<Reply.Done> begin(PresentIncarnation present);
 
     Answer<Reply.Running> running();
+
+    Answer<Reply.Resumed> resume();
+
+    Answer<PromiseStatus> beforeHeartbeat(Incarnation incarnation, HeartbeatNotice notice);
+
+    Answer<Reply.Done> pauseAsks(Incarnation incarnation);
+
+    Answer<Reply.Done> setPeers(PeerList peers);
+
+    Answer<Reply.Done> knowPeer(String node, GuardContact contact);
 
     Answer<Reply.Done> giveUp(Incarnation incarnation, String why);
 

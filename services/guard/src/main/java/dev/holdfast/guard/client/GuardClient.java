@@ -3,13 +3,17 @@ package dev.holdfast.guard.client;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.Frames;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.guard.protocol.PeerList;
 import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.guard.protocol.StartOrder;
@@ -301,7 +305,49 @@ public final class GuardClient implements AgentGuard {
         return ask(new Request.GuestsEnded(incarnation), Reply.Done.class);
     }
 
-    /** Ends the connection; a lapse if this client armed and did not disarm. */
+    /**
+     * Goes on with the armed incarnation whose services have ended, as if this client had begun and armed it.
+     *
+     * @return refused with NOT_ARMED if there is none, ALREADY_ARMED while its services are connected, INVALID by an older guard
+     */
+    @Override
+    public Answer<Reply.Resumed> resume() {
+        return ask(new Request.Resume(), Reply.Resumed.class);
+    }
+
+    /**
+     * Announces a heartbeat. From the first one on the guard holds the lease itself, and outlives this connection.
+     *
+     * @return what the heartbeat must say; refused with OTHER_INCARNATION or RECOVERY_SILENT if it must not be sent
+     */
+    @Override
+    public Answer<PromiseStatus> beforeHeartbeat(Incarnation incarnation, HeartbeatNotice notice) {
+        return map(ask(new Request.BeforeHeartbeat(incarnation, notice), Reply.Promises.class), Reply.Promises::status);
+    }
+
+    /** The guard asks for no promises until the next heartbeat is announced. */
+    @Override
+    public Answer<Reply.Done> pauseAsks(Incarnation incarnation) {
+        return ask(new Request.PauseAsks(incarnation), Reply.Done.class);
+    }
+
+    @Override
+    public Answer<Reply.Done> setPeers(PeerList peers) {
+        return ask(new Request.SetPeers(peers), Reply.Done.class);
+    }
+
+    /** Changes nothing for a node that is not among the peers. */
+    @Override
+    public Answer<Reply.Done> knowPeer(String node, GuardContact contact) {
+        return ask(new Request.KnowPeer(node, contact), Reply.Done.class);
+    }
+
+    /** Refused with INVALID by an older guard. */
+    public Answer<PromiseStatus> promises() {
+        return map(ask(new Request.AskPromises(), Reply.Promises.class), Reply.Promises::status);
+    }
+
+    /** Ends the connection. That is a lapse if this client armed, and has neither disarmed nor announced a heartbeat. */
     @Override
     public void close() {
         connection.close();

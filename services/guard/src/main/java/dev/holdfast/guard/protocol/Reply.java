@@ -71,6 +71,11 @@ public sealed interface Reply {
         }
     }
 
+    record Promises(PromiseStatus status) implements Reply {}
+
+    /** The incarnation goes on, after the heartbeat with that number. */
+    record Resumed(PresentIncarnation present, long lastSeq) implements Reply {}
+
     /** News, sent to every connection without being asked for. */
     sealed interface News extends Reply {}
 

@@ -52,6 +52,8 @@ final class ReplyCodec {
             case Reply.PresentChanged changed -> out.tag(16).presentOrNull(changed.present());
             case Reply.GuestsToEnd end -> out.tag(17).incarnation(end.incarnation()).text(end.why());
             case Reply.Device device -> writeDevice(device.device(), out.tag(18));
+            case Reply.Promises promises -> PromiseCodec.write(promises.status(), out.tag(19));
+            case Reply.Resumed resumed -> out.tag(20).present(resumed.present()).number(resumed.lastSeq());
         }
     }
 
@@ -79,6 +81,8 @@ final class ReplyCodec {
             case 16 -> new Reply.PresentChanged(in.presentOrNull());
             case 17 -> new Reply.GuestsToEnd(in.incarnation(), in.text());
             case 18 -> new Reply.Device(new WatchdogDevice(in.text(), in.list(in::duration)));
+            case 19 -> new Reply.Promises(PromiseCodec.status(in));
+            case 20 -> new Reply.Resumed(in.present(), in.longNumber());
             default -> throw new IllegalArgumentException("unknown reply " + tag);
         };
     }

@@ -1,6 +1,8 @@
 package dev.holdfast.guard.protocol;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -87,4 +89,23 @@ public sealed interface Request {
 
     /** Recovery has ended all guests, and the log knows. */
     record GuestsEnded(Incarnation incarnation) implements Request {}
+
+    /**
+     * A heartbeat is about to be sent. From the first one on the guard holds the lease itself: it feeds itself, asks for promises, and
+     * outlives the connection that armed it.
+     */
+    record BeforeHeartbeat(Incarnation incarnation, HeartbeatNotice notice) implements Request {}
+
+    /** This connection takes the place of the one that armed, which has ended. */
+    record Resume() implements Request {}
+
+    record SetPeers(PeerList peers) implements Request {}
+
+    /** A heartbeat of that node has said how its guard is reached. */
+    record KnowPeer(String node, GuardContact contact) implements Request {}
+
+    /** The node sends no heartbeats on purpose, so the guard asks for no promises until the next one. */
+    record PauseAsks(Incarnation incarnation) implements Request {}
+
+    record AskPromises() implements Request {}
 }

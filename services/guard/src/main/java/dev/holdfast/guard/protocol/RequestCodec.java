@@ -38,6 +38,12 @@ final class RequestCodec {
             case Request.AskDevice _ -> out.tag(24);
             case Request.TestDevice test -> out.tag(25).incarnation(test.incarnation()).flag(test.begins());
             case Request.HoldRoles held -> out.tag(26).rolesOrNull(held.roles());
+            case Request.BeforeHeartbeat before -> PromiseCodec.write(before.notice(), out.tag(28).incarnation(before.incarnation()));
+            case Request.Resume _ -> out.tag(29);
+            case Request.SetPeers set -> PromiseCodec.write(set.peers(), out.tag(30));
+            case Request.KnowPeer know -> PromiseCodec.write(know.contact(), out.tag(31).text(know.node()));
+            case Request.PauseAsks pause -> out.tag(32).incarnation(pause.incarnation());
+            case Request.AskPromises _ -> out.tag(33);
         }
     }
 
@@ -71,6 +77,12 @@ final class RequestCodec {
             case 24 -> new Request.AskDevice();
             case 25 -> new Request.TestDevice(in.incarnation(), in.flag());
             case 26 -> new Request.HoldRoles(in.rolesOrNull());
+            case 28 -> new Request.BeforeHeartbeat(in.incarnation(), PromiseCodec.notice(in));
+            case 29 -> new Request.Resume();
+            case 30 -> new Request.SetPeers(PromiseCodec.peers(in));
+            case 31 -> new Request.KnowPeer(in.text(), PromiseCodec.contact(in));
+            case 32 -> new Request.PauseAsks(in.incarnation());
+            case 33 -> new Request.AskPromises();
             default -> throw new IllegalArgumentException("unknown request " + tag);
         };
     }

@@ -4,8 +4,8 @@ import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 
 /**
- * The process that armed. If it does not come back within 5 s after an expiry it hangs, and its supervisor can start
- * it again only once it is dead.
+ * The processes of the services. One that does not come back within 5 s after an expiry hangs, and so does one that is silent for
+ * long. Its supervisor can start it again only once it is dead.
  */
 final class ArmingServices {
 
@@ -15,6 +15,8 @@ final class ArmingServices {
     private final ProcessIdentity guard;
     private final Log log;
     private ProcessIdentity process;
+    private ProcessIdentity killed;
+    private Connection recovery;
     private Duration nextLook;
 
     ArmingServices(ProcessIdentity guard, Log log) {
@@ -25,6 +27,24 @@ final class ArmingServices {
     void armed(ProcessIdentity newProcess) {
         process = newProcess;
         nextLook = null;
+    }
+
+    void checkedIn(Connection peer) {
+        recovery = peer;
+    }
+
+    void closed(Connection peer) {
+        recovery = peer == recovery ? null : recovery;
+    }
+
+    /** The guests run on meanwhile. */
+    void killIfHung(boolean heartbeatHangs, boolean recoveryHangs) {
+        ProcessIdentity hung = heartbeatHangs ? process : recoveryHangs && recovery != null ? recovery.process() : null;
+        if (hung != null && !hung.equals(guard) && !hung.equals(killed)) {
+            log.say("killing the services (" + hung + "), which stand still, so that they are started again");
+            killed = hung;
+            hung.kill();
+        }
     }
 
     void expired(Duration now) {

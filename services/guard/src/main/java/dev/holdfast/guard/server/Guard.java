@@ -4,12 +4,15 @@ import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.ServicesWatch;
+import dev.holdfast.guard.promise.PromiseExchange;
 import dev.holdfast.guard.protocol.Frames;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PeerList;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.guard.protocol.StartOrder;
-import dev.holdfast.guard.watchdog.DeviceFeeder;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.MachineClock;
 import dev.holdfast.host.clock.TimeLeft;
@@ -29,6 +32,8 @@ import java.util.function.Supplier;
 final class Guard {
 
     private static final int KILLED_LISTED = 1000;
+    /** Each renewal costs a call to the device and one for each address, so one that gains less is left out. */
+    private static final Duration LEAST_RENEWAL = Duration.ofMillis(50);
 
     private final GuardIdentity identity;
     private final MachineClock machine;
@@ -43,11 +48,14 @@ final class Guard {
     private final ArmingServices services;
     private final MarkerSearch markers;
     private GuestTable guests;
-    /** Null without a watchdog device. */
-    private DeviceFeeder device;
+    private GuardDevice device;
+    private PromiseExchange promises;
+    private ServicesWatch servicesWatch;
+    private Duration renewedTo = Duration.ZERO;
     /** Read by the launcher's thread. */
     private volatile Watch watch;
 
+    /** Null also while an armed guard waits for its services to resume. */
     private Connection armedBy;
 
     /** That of the last feed that was accepted. */
@@ -80,12 +88,10 @@ final class Guard {
         this.sweep = new Sweep(identity.process(), markers, List.of(), clock.now());
     }
 
-    void guards(GuestTable table) {
+    void guards(GuestTable table, GuardDevice watchdog, PromiseExchange exchange) {
         this.guests = table;
-    }
-
-    void feeds(DeviceFeeder watchdog) {
         this.device = watchdog;
+        this.promises = exchange;
     }
 
     /** Whether it was told to end and nothing is left to be guarded. */
@@ -105,7 +111,7 @@ final class Guard {
             case Request.Hello hello -> greet(peer, hello, asker);
             case Request.Arm arm -> arm(peer, arm, asker, now);
             case Request.Feed feed -> feed(peer, feed, asker, now);
-            case Request.CheckIn checkIn -> checkIn(checkIn.incarnation(), asker, now);
+            case Request.CheckIn checkIn -> checkIn(peer, checkIn.incarnation(), asker, now);
             case Request.GiveUp giveUp -> giveUp(peer, giveUp, asker, now);
             case Request.Acknowledge acknowledge -> acknowledge(acknowledge.incarnation(), asker);
             case Request.Disarm disarm -> disarm(peer, disarm.incarnation(), asker);
@@ -119,10 +125,10 @@ final class Guard {
                 helpers.remove(helper.process());
                 asker.answer(new Reply.Done());
             }
-            case Request.AskDevice _ -> describeDevice(asker);
+            case Request.AskDevice _ -> device.describe(sweep == null, asker);
             case Request.TestDevice test -> testDevice(peer, test, asker, now);
             case Request.AskStatus _ -> asker.answer(new Reply.Status(status(now)));
-            case Request.Begin begin -> begin(peer, begin, asker);
+            case Request.Begin begin -> begin(peer, begin, asker, now);
             case Request.AskPresent _ -> asker.answer(new Reply.Present(presence.present()));
             case Request.MayRun mayRun -> presence.mayRun(mayRun.incarnation(), mayRun.guests(), asker);
             case Request.AskRunning _ -> asker.answer(new Reply.Running(presence.running(), roles.at(now)));
@@ -136,16 +142,51 @@ final class Guard {
                 presence.guestsEnded(ended.incarnation());
                 asker.answer(new Reply.Done());
             }
+            case Request.BeforeHeartbeat before -> beforeHeartbeat(peer, before, asker, now);
+            case Request.Resume _ -> resume(peer, asker, now);
+            case Request.SetPeers set -> setPeers(set.peers(), asker, now);
+            case Request.KnowPeer know -> {
+                promises.knowPeer(know.node(), know.contact(), now);
+                asker.answer(new Reply.Done());
+            }
+            case Request.PauseAsks pause -> {
+                if (isHeartbeatOf(peer, pause.incarnation(), asker, now)) {
+                    promises.pauseAsks();
+                    asker.answer(new Reply.Done());
+                }
+            }
+            case Request.AskPromises _ -> answerPromises(promises.report(now), asker, now);
         }
+    }
+
+    /** A datagram of another guard has arrived. */
+    void received(PromiseExchange.Arrival arrival) {
+        Duration now = clock.now();
+        expireIfDue(now);
+        promises.received(arrival, watch instanceof Watch.Armed, now);
+        renew(false, now);
     }
 
     /** A connection ended, for whatever reason. */
     void closed(Connection peer) {
+        roles.closed(peer);
+        services.closed(peer);
+        if (peer == armedBy && holdsLease()) {
+            armedBy = null;
+            servicesWatch.ended();
+            presence.awaitResume();
+            log.say("the services have ended: the guests run on while the lease lasts");
+            return;
+        }
         if (peer == armedBy && watch instanceof Watch.Armed armed) {
             expire(armed, Lapse.CONNECTION_CLOSED, () -> "the connection of " + peer.role() + " ended", clock.now());
         }
         presence.closed(peer);
-        roles.closed(peer);
+    }
+
+    /** Whether it is armed and feeds itself. For services of an older release it is only a watchdog. */
+    private boolean holdsLease() {
+        return watch instanceof Watch.Armed && promises.holdsLease();
     }
 
     /** Kills what it guards and is over when that is proven. */
@@ -165,6 +206,11 @@ final class Guard {
     void tick() {
         Duration now = clock.now();
         expireIfDue(now);
+        if (holdsLease() && now.compareTo(promises.nextAsk()) >= 0) {
+            renew(false, now);
+            promises.ask(servicesWatch.look(now), now);
+            services.killIfHung(armedBy != null && servicesWatch.heartbeatHangs(now), servicesWatch.recoveryHangs((Watch.Armed) watch, now));
+        }
         guests.tick(now);
         if (sweep != null && now.compareTo(sweep.nextLook()) >= 0 && sweep.look(now) && guests.isEmpty()) {
             provenDead();
@@ -178,6 +224,7 @@ final class Guard {
         Duration next = guests.nextLook(now);
         next = earlier(next, sweep == null ? null : sweep.nextLook());
         next = earlier(next, services.nextLook());
+        next = earlier(next, holdsLease() ? promises.nextAsk() : null);
         next = earlier(next, watch instanceof Watch.Armed armed ? armed.deadline() : null);
         return next == null ? null : next.minus(now);
     }
@@ -196,54 +243,94 @@ final class Guard {
             return;
         }
         peer.greeted(hello.role(), hello.process());
-        String kind = device == null ? Reply.Welcome.KIND : Reply.Welcome.WITH_DEVICE;
+        String kind = device.exists() ? Reply.Welcome.WITH_DEVICE : Reply.Welcome.KIND;
         asker.answer(new Reply.Welcome(Frames.VERSION, identity.node(), identity.machine(), identity.process(), kind));
     }
 
-    private void describeDevice(Asker asker) {
-        if (device == null) {
-            asker.refuse(Refusal.INVALID, "the guard has no watchdog device");
-        } else if (sweep != null) {
-            asker.refuse(Refusal.GUESTS_ALIVE, "processes of guests are not yet proven dead");
-        } else {
-            try {
-                asker.answer(new Reply.Device(device.examine()));
-            } catch (IOException refused) {
-                asker.refuse(Refusal.INVALID, refused.getMessage());
-            }
+    private void testDevice(Connection peer, Request.TestDevice test, Asker asker, Duration now) {
+        if (isArmedBy(peer, test.incarnation(), asker, now)) {
+            device.test(test.begins(), guests.size(), asker);
         }
     }
 
-    private void testDevice(Connection peer, Request.TestDevice test, Asker asker, Duration now) {
-        Watch.Step.Denied denied = watch.startDenied(test.incarnation(), now);
+    /** Refuses unless that connection has armed or resumed that incarnation. */
+    private boolean isArmedBy(Connection peer, Incarnation incarnation, Asker asker, Duration now) {
+        Watch.Step.Denied denied = watch.startDenied(incarnation, now);
         if (denied != null) {
             asker.refuse(denied.reason(), denied.detail());
         } else if (peer != armedBy) {
             refuseOtherConnection(asker);
-        } else if (device == null) {
-            asker.refuse(Refusal.INVALID, "the guard has no watchdog device");
-        } else if (!test.begins()) {
-            device.resume();
-            asker.answer(new Reply.Done());
-        } else if (!guests.isEmpty()) {
-            asker.refuse(Refusal.GUESTS_ALIVE, guests.size() + " guests are not yet proven dead");
-        } else {
-            try {
-                device.pause();
-                asker.answer(new Reply.Done());
-            } catch (IOException failed) {
-                asker.refuse(Refusal.INVALID, failed.getMessage());
-            }
         }
+        return denied == null && peer == armedBy;
     }
 
-    private void begin(Connection peer, Request.Begin begin, Asker asker) {
+    private void begin(Connection peer, Request.Begin begin, Asker asker, Duration now) {
         if (watch instanceof Watch.Armed armed) {
             asker.refuse(Refusal.ALREADY_ARMED, "incarnation " + armed.incarnation() + " is armed");
             return;
         }
         presence.begin(peer, begin.present());
+        promises.begin(begin.present());
+        servicesWatch = new ServicesWatch(now);
         asker.answer(new Reply.Done());
+    }
+
+    private void resume(Connection peer, Asker asker, Duration now) {
+        if (!holdsLease()) {
+            asker.refuse(Refusal.NOT_ARMED, "no incarnation waits for its services");
+        } else if (armedBy != null) {
+            asker.refuse(Refusal.ALREADY_ARMED, "the services of incarnation " + watch.newest() + " are still connected");
+        } else {
+            armedBy = peer;
+            services.armed(peer.process());
+            servicesWatch.spoke(now);
+            presence.resume(peer);
+            if (watch.checkIn(watch.newest(), now) instanceof Watch.Step.To(Watch next)) {
+                watch = next;
+            }
+            log.say(watch.newest() + " is resumed by " + peer.role() + " (" + peer.process() + ")");
+            asker.answer(new Reply.Resumed(presence.present(), servicesWatch.lastSeq()));
+        }
+    }
+
+    /** Refuses unless that connection has begun or resumed the present incarnation. */
+    private boolean isHeartbeatOf(Connection peer, Incarnation incarnation, Asker asker, Duration now) {
+        if (!presence.isHeldBy(peer, incarnation)) {
+            asker.refuse(Refusal.OTHER_INCARNATION, "incarnation " + incarnation + " is not the current one");
+            return false;
+        }
+        servicesWatch.spoke(now);
+        return true;
+    }
+
+    private void beforeHeartbeat(Connection peer, Request.BeforeHeartbeat before, Asker asker, Duration now) {
+        if (!isHeartbeatOf(peer, before.incarnation(), asker, now)) {
+            return;
+        }
+        if (watch instanceof Watch.Armed && !promises.holdsLease()) {
+            asker.refuse(Refusal.INVALID, "announce the first heartbeat before arming");
+        } else if (watch instanceof Watch.Armed armed && ServicesWatch.isRecoverySilent(armed, now)) {
+            asker.refuse(Refusal.RECOVERY_SILENT, "the recovery service does not check in");
+        } else {
+            servicesWatch.announced(before.notice(), now);
+            GuardReport report = promises.beforeHeartbeat(before.notice(), now);
+            renew(false, now);
+            answerPromises(report, asker, now);
+        }
+    }
+
+    private void answerPromises(GuardReport report, Asker asker, Duration now) {
+        Duration left = watch instanceof Watch.Armed armed ? armed.deadline().minus(now) : null;
+        asker.answer(new Reply.Promises(promises.status(report, left, now)));
+    }
+
+    private void setPeers(PeerList peers, Asker asker, Duration now) {
+        try {
+            promises.setPeers(peers, now);
+            asker.answer(new Reply.Done());
+        } catch (IOException failed) {
+            asker.refuse(Refusal.INVALID, "cannot exchange promises: " + failed.getMessage());
+        }
     }
 
     private void arm(Connection peer, Request.Arm arm, Asker asker, Duration now) {
@@ -264,15 +351,21 @@ final class Guard {
         if (step instanceof Watch.Step.To) {
             armedFile.write(arm.incarnation());
             // After the disk, which may be slow: the timer of a device runs from here on.
-            step = withDevice(step, now);
+            step = device.feed(step, now);
+            if (step instanceof Watch.Step.Denied) {
+                device.stop();
+            }
         }
         if (step instanceof Watch.Step.To) {
             armedBy = peer;
             services.armed(peer.process());
+            if (!presence.isHeldBy(peer, arm.incarnation())) {
+                promises.begin(null);
+            }
             log.say("armed for " + arm.incarnation() + " by " + peer.role() + " (" + peer.process() + "), WD "
                     + arm.wd());
         }
-        take(step, arm.lease(), asker, now);
+        take(step, arm.lease(), arm.wd(), asker, now);
     }
 
     private void feed(Connection peer, Request.Feed feed, Asker asker, Duration now) {
@@ -280,55 +373,64 @@ final class Guard {
             refuseOtherConnection(asker);
             return;
         }
-        take(withDevice(watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now), now), feed.lease(), asker, now);
+        if (holdsLease()) {
+            Watch.Step.Denied denied = watch.startDenied(feed.incarnation(), now);
+            denied = denied != null ? denied : Watch.outOfRange(left(feed.lease()), feed.wd());
+            take(denied != null ? denied : new Watch.Step.To(watch), feed.lease(), feed.wd(), asker, now);
+        } else {
+            Watch.Step step = watch.feed(feed.incarnation(), left(feed.lease()), feed.wd(), now);
+            take(device.feed(step, now), feed.lease(), feed.wd(), asker, now);
+        }
     }
 
-    /** Hands a feed that the lease allows on to the watchdog device. One that the device does not take is refused. */
-    private Watch.Step withDevice(Watch.Step step, Duration now) {
-        if (device == null || !(step instanceof Watch.Step.To(Watch.Armed next))) {
-            return step;
-        }
-        try {
-            return new Watch.Step.To(device.feed(next, now));
-        } catch (IOException failed) {
-            if (!(watch instanceof Watch.Armed)) {
-                stopDevice();
+    private void take(Watch.Step step, TimeLeft fedWith, Duration wd, Asker asker, Duration now) {
+        Watch.Step taken = step;
+        if (step instanceof Watch.Step.To(Watch.Armed next)) {
+            watch = next;
+            lease = fedWith;
+            if (promises.holdsLease()) {
+                promises.fed(left(fedWith), wd, now);
+                taken = renew(true, now);
             }
-            return new Watch.Step.Denied(Refusal.INVALID, failed.getMessage());
+            keepUntil((Watch.Armed) watch, now);
         }
-    }
-
-    /** Only when everything that was started is proven dead. */
-    private void stopDevice() {
-        if (device != null) {
-            device.stop();
-        }
-    }
-
-    private void take(Watch.Step step, TimeLeft fedWith, Asker asker, Duration now) {
-        switch (step) {
+        switch (taken) {
             case Watch.Step.Denied denied -> asker.refuse(denied.reason(), denied.detail());
-            case Watch.Step.To(Watch next) -> {
-                watch = next;
-                lease = fedWith;
-                Duration deadline = ((Watch.Armed) next).deadline();
-                Duration left = deadline.minus(now);
-                guests.fedUntil(deadline);
-                alarm.setIn(left);
-                asker.answer(new Reply.Fed(left));
-            }
+            case Watch.Step.To _ -> asker.answer(new Reply.Fed(((Watch.Armed) watch).deadline().minus(now)));
         }
+    }
+
+    /** Feeds itself, as far as the lease that it holds allows. */
+    private Watch.Step renew(boolean always, Duration now) {
+        Watch.Armed next = holdsLease() ? promises.renewed((Watch.Armed) watch, device.exists(), now).orElse(null) : null;
+        Duration gain = next == null ? Duration.ZERO : next.deadline().minus(renewedTo);
+        if (next == null || !always && !gain.isNegative() && gain.compareTo(LEAST_RENEWAL) < 0) {
+            return new Watch.Step.To(watch);
+        }
+        Watch.Step step = device.feed(new Watch.Step.To(next), now);
+        if (step instanceof Watch.Step.To(Watch.Armed fed)) {
+            renewedTo = next.deadline();
+            watch = fed;
+            keepUntil(fed, now);
+        }
+        return step;
+    }
+
+    private void keepUntil(Watch.Armed armed, Duration now) {
+        guests.fedUntil(armed.deadline());
+        alarm.setIn(armed.deadline().minus(now));
     }
 
     private Duration left(TimeLeft lease) {
         return lease.at(machine.read());
     }
 
-    private void checkIn(Incarnation incarnation, Asker asker, Duration now) {
+    private void checkIn(Connection peer, Incarnation incarnation, Asker asker, Duration now) {
         switch (watch.checkIn(incarnation, now)) {
             case Watch.Step.Denied denied -> asker.refuse(denied.reason(), denied.detail());
             case Watch.Step.To(Watch next) -> {
                 watch = next;
+                services.checkedIn(peer);
                 asker.answer(new Reply.Done());
             }
         }
@@ -370,7 +472,7 @@ final class Guard {
             asker.refuse(Refusal.GUESTS_ALIVE, guests.size() + " guests are not yet proven dead");
         } else {
             watch = new Watch.Unarmed(incarnation);
-            stopDevice();
+            device.stop();
             armedBy = null;
             alarm.clear();
             presence.end(incarnation);
@@ -393,7 +495,7 @@ final class Guard {
             asker.refuse(Refusal.NOT_ARMED, "the node is being stopped");
             return;
         }
-        if (device != null && device.isPaused()) {
+        if (device.isTested()) {
             asker.refuse(Refusal.NOT_ARMED, "the watchdog device is being tested");
             return;
         }
@@ -418,7 +520,11 @@ final class Guard {
 
     private void expireIfDue(Duration now) {
         if (watch instanceof Watch.Armed armed && armed.isOver(now)) {
-            expire(armed, Lapse.NOT_FED, () -> "not fed for WD " + armed.wd() + (device == null ? "" : " less 1 s"), now);
+            if (promises.holdsLease()) {
+                expire(armed, Lapse.LEASE_OVER, () -> "no heartbeat was acknowledged in time, and too few guards promised", now);
+            } else {
+                expire(armed, Lapse.NOT_FED, () -> "not fed for WD " + armed.wd() + (device.exists() ? " less 1 s" : ""), now);
+            }
         }
     }
 
@@ -441,7 +547,7 @@ final class Guard {
     }
 
     private void provenDead() {
-        stopDevice();
+        device.stop();
         List<ProcessIdentity> killed = new ArrayList<>(sweep.killed());
         sweep = null;
         helpers.clear();

@@ -2,6 +2,7 @@ package dev.holdfast.guard.server;
 
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.RunsAlready;
+import dev.holdfast.guard.promise.PromiseExchange;
 import dev.holdfast.guard.watchdog.DeviceFeeder;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.SystemClock;
@@ -18,10 +19,14 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 
 /** Puts the guard together and runs it in the calling thread. */
 public final class GuardProcess {
 
+    private static final int MOST_WAITING_DATAGRAMS = 1024;
+
+    private final Semaphore waitingDatagrams = new Semaphore(MOST_WAITING_DATAGRAMS);
     private final GuardSettings settings;
     private final Log log;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -79,8 +84,11 @@ public final class GuardProcess {
         groups.removeLeftOver();
         GuestTaps taps = new GuestTaps(log);
         taps.removeLeftOver(settings.machine());
-        guard.guards(new GuestTable(launcher, membership, addresses, taps, groups, loop, clock::now, loop::tellAll));
-        settings.watchdog().ifPresent(device -> guard.feeds(new DeviceFeeder(device, log::say)));
+        guard.guards(
+                new GuestTable(launcher, membership, addresses, taps, groups, loop, clock::now, loop::tellAll),
+                new GuardDevice(settings.watchdog().map(device -> new DeviceFeeder(device, log::say))),
+                new PromiseExchange(
+                        settings.node(), settings.runFolder(), SystemClock.INSTANCE, arrival -> post(arrival, guard, loop), log::say));
         WarmUp.run(self, new MarkerSearch(settings.machine()), groups);
         children.start();
         alarm.start();
@@ -98,6 +106,16 @@ public final class GuardProcess {
             loop.run(guard);
         } finally {
             endpoint.remove();
+        }
+    }
+
+    /** A datagram is dropped while too many wait for the guard's thread. */
+    private void post(PromiseExchange.Arrival arrival, Guard guard, GuardLoop loop) {
+        if (waitingDatagrams.tryAcquire()) {
+            loop.execute(() -> {
+                waitingDatagrams.release();
+                guard.received(arrival);
+            });
         }
     }
 

@@ -41,6 +41,20 @@ final class Presence {
         change(next);
     }
 
+    boolean isHeldBy(Connection peer, Incarnation incarnation) {
+        return peer == beganBy && present != null && present.incarnation().equals(incarnation);
+    }
+
+    /** The connection that began has ended, and the incarnation goes on. A stop that it had asked for is off. */
+    void awaitResume() {
+        beganBy = null;
+        ending = null;
+    }
+
+    void resume(Connection peer) {
+        beganBy = peer;
+    }
+
     /** That incarnation is over, if it was present. */
     void end(Incarnation incarnation) {
         if (present != null && present.incarnation().equals(incarnation)) {

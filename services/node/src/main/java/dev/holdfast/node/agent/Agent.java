@@ -4,6 +4,7 @@ import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -95,6 +96,11 @@ public final class Agent implements AutoCloseable {
     public Duration guardMargin() {
         Life present = life;
         return present == null ? Duration.ZERO : present.guardMargin();
+    }
+
+    /** What the guard says of its lease; empty unless it is armed and exchanges promises. Takes no lock. */
+    public Optional<PromiseStatus> promises() {
+        return Optional.ofNullable(life).flatMap(Life::promises);
     }
 
     /**

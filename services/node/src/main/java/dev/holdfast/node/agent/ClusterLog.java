@@ -15,10 +15,12 @@ import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,6 +68,17 @@ public final class ClusterLog {
     public Optional<NodeState> node(String node) {
         return read(
                 TopicCatalogue.CLUSTER_STATE, NodeState.class, state -> state.name().equals(node), (known, found) -> found);
+    }
+
+    /**
+     * All nodes that ever beat, as they were decided about last.
+     *
+     * @throws KafkaException if the log does not answer
+     */
+    Map<String, NodeState> nodes() {
+        Map<String, NodeState> nodes = new HashMap<>();
+        readAll(TopicCatalogue.CLUSTER_STATE, NodeState.class, node -> nodes.put(node.name(), node));
+        return nodes;
     }
 
     /**
@@ -124,8 +137,17 @@ public final class ClusterLog {
     /** @param better of two, in the order in which they stand on the topic */
     private <T extends Record> Optional<T> read(
             Topic topic, Class<T> type, Predicate<T> which, BinaryOperator<T> better) {
+        AtomicReference<T> best = new AtomicReference<>();
+        readAll(topic, type, found -> {
+            if (which.test(found)) {
+                best.updateAndGet(known -> known == null ? found : better.apply(known, found));
+            }
+        });
+        return Optional.ofNullable(best.get());
+    }
+
+    private <T extends Record> void readAll(Topic topic, Class<T> type, java.util.function.Consumer<T> each) {
         TopicPartition partition = new TopicPartition(topic.name(), 0);
-        Optional<T> best = Optional.empty();
         try (Consumer<byte[], byte[]> consumer = clients.reader("settings")) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
@@ -135,11 +157,8 @@ public final class ClusterLog {
             while (consumer.position(partition) < end) {
                 List<Received> read = reader.poll(POLL);
                 for (Received received : read) {
-                    if (received instanceof Received.Message message
-                            && type.isInstance(message.body())
-                            && which.test(type.cast(message.body()))) {
-                        T found = type.cast(message.body());
-                        best = best.map(known -> better.apply(known, found)).or(() -> Optional.of(found));
+                    if (received instanceof Received.Message message && type.isInstance(message.body())) {
+                        each.accept(type.cast(message.body()));
                     }
                 }
                 silentSince = read.isEmpty() ? silentSince : System.nanoTime();
@@ -149,7 +168,6 @@ public final class ClusterLog {
                 }
             }
         }
-        return best;
     }
 
     /**

@@ -2,31 +2,28 @@ package dev.holdfast.node.agent;
 
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.messaging.ReadingLoop;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.messaging.RecordDecoder;
-import dev.holdfast.encoding.StateKey;
 import dev.holdfast.schemas.TopicCatalogue;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Hears what is decided from now on that changes how this node lives: which settings come into force, and that it is
- * fenced. It reads what was decided, not what was asked for: a record on {@code cluster.settings} that was refused, or
+ * Hears what is decided from now on that changes how this node lives: which settings come into force, that it is
+ * fenced, and who gets no more promises. It reads what was decided, not what was asked for: a record on {@code cluster.settings} that was refused, or
  * that nobody has decided about, is none of a node's business. Owns the consumer it is given.
  */
 final class DecisionNews implements AutoCloseable {
 
     private static final TopicPartition EVENTS = new TopicPartition(TopicCatalogue.CLUSTER_EVENTS.name(), 0);
-    private static final byte[] CLUSTER = StateKey.CLUSTER.getBytes(StandardCharsets.UTF_8);
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** Told in the thread that reads. */
@@ -40,6 +37,9 @@ final class DecisionNews implements AutoCloseable {
 
         /** A test of this node's watchdog device goes on, or is over. */
         default void watchdog(WatchdogEvent event) {}
+
+        /** Whether that other node gets no more promises (rule V7). */
+        default void refusePromises(String node, boolean refuses) {}
     }
 
     private final String node;
@@ -73,11 +73,8 @@ final class DecisionNews implements AutoCloseable {
     }
 
     void read() {
-        byte[] own = node.getBytes(StandardCharsets.UTF_8);
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-            boolean concerns = Arrays.equals(record.key(), CLUSTER) || Arrays.equals(record.key(), own);
-            if (concerns && decoder.decode(record) instanceof Received.Message message
-                    && message.body() instanceof Decision decision) {
+            if (decoder.decode(record) instanceof Received.Message message && message.body() instanceof Decision decision) {
                 tell(decision);
             }
         }
@@ -88,6 +85,10 @@ final class DecisionNews implements AutoCloseable {
             case SettingsApplied applied -> listener.take(applied.settings());
             case NodeFenced fence when fence.node().equals(node) -> listener.fenced(fence);
             case WatchdogEvent test when test.node().equals(node) -> listener.watchdog(test);
+            case NodeFenced fence -> listener.refusePromises(fence.node(), true);
+            case NodeEvent.PromisesEnded ended -> listener.refusePromises(ended.node(), true);
+            case NodeEvent.SuspicionCleared cleared -> listener.refusePromises(cleared.node(), false);
+            case NodeEvent.NodeJoined joined -> listener.refusePromises(joined.node(), false);
             default -> { }
         }
     }

@@ -4,13 +4,16 @@ import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.WatchdogEvent;
+import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
@@ -22,12 +25,17 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.heartbeat.Announcer;
 import dev.holdfast.heartbeat.BeatFiling;
 import dev.holdfast.heartbeat.BeatLog;
 import dev.holdfast.heartbeat.BeatsFile;
+import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.heartbeat.Heart;
 import dev.holdfast.heartbeat.IncarnationFile;
+import dev.holdfast.host.clock.SystemClock;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.disk.DiskId;
 import dev.holdfast.node.disk.JoinAnew;
@@ -35,6 +43,8 @@ import dev.holdfast.node.disk.NodePast;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,12 +58,15 @@ import org.slf4j.LoggerFactory;
 /**
  * One incarnation of a node, from reading the log to its lapse. The order in which it begins is rule R1's: the log
  * read to its end, the guard known to hold nothing alive, the incarnation filed, the other services told through the
- * guard from where on orders may name it, and only then the first beat.
+ * guard from where on orders may name it, and only then the first beat. If the guard still runs the guests of an
+ * incarnation whose process has ended, that one is resumed instead.
  */
 final class Life implements DecisionNews.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Life.class);
     private static final Duration FILING = Duration.ofSeconds(1);
+    /** A heartbeat outlasts a failover of Kafka, even if its lease does not: it is testimony too. */
+    private static final Duration SHORTEST_DELIVERY = Duration.ofSeconds(6);
     private static final Duration GUARD_LOOK = Duration.ofMillis(100);
     /** Recovery answers as soon as the time is over that the specifications give its guests; it never takes longer. */
     private static final Duration GUESTS_END = GuestSpec.LONGEST_STOP_GRACE.plusMinutes(1);
@@ -67,11 +80,16 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private final AgentGuard guard;
     private final SeenBeats seen = new SeenBeats();
     private final CompletableFuture<End> end = new CompletableFuture<>();
+    private final GuardPeers peers;
     private final BeatLog beatLog;
     private final Producer<byte[], byte[]> beats;
     private Incarnation incarnation;
     private Optional<WatchdogDevice> device = Optional.empty();
-    private Heart heart;
+    /** A resumed incarnation goes on with the clock of the process that began it. */
+    private volatile WitnessClock witnessClock;
+    /** Null for a guard of an older release. */
+    private Announcer announcer;
+    private volatile Heart heart;
     private BeatFiling filing;
 
     /** As the guard said with the guests of the present beat. */
@@ -82,14 +100,21 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         this.around = around;
         this.settings = settings;
         this.guard = guards.connect(new News());
-        this.beats = around.clients().beats(settings.timing().lease());
+        this.beats = around.clients().beats(Collections.max(List.of(settings.timing().lease(), SHORTEST_DELIVERY)));
+        this.witnessClock = around.witnessClock();
+        this.peers = new GuardPeers(around.facts().node(), settings, guard, around.guards(), around.host());
         this.beatLog = new BeatLog(
                 around.facts().node(), settings, around.clients().reader("beats"), around.decoder(),
-                around.witnessClock(), seen, around.heard());
+                () -> witnessClock.now(), seen, this::heard);
+    }
+
+    private void heard(Heartbeat beat, long offset) {
+        around.heard().accept(beat, offset);
+        peers.heard(beat);
     }
 
     /**
-     * Begins a new incarnation.
+     * Resumes the incarnation that the guard holds, or begins a new one.
      *
      * @throws Refused if this node must not begin one until a person has looked at it
      */
@@ -100,28 +125,72 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
                     + settings.heartbeatTopicId() + ". Check the broker addresses, and whether the topic was recreated.");
         }
         around.nodes().accept(settings);
-        incarnation = nextIncarnation();
-        awaitNothingAlive();
-        device = switch (guard.device()) {
-            case Answer.Given<Optional<WatchdogDevice>> given -> given.value();
-            case Answer.Refused<Optional<WatchdogDevice>> refused ->
-                throw new IOException("cannot use the watchdog device: " + refused.detail());
-        };
-        new IncarnationFile(around.facts().machine())
-                .write(new IncarnationRule.Filed(around.facts().bootId(), incarnation));
-        heart = heart(topicId);
+        Map<String, NodeState> nodes = around.log().nodes();
+        nodes.values().forEach(node -> peers.refuse(node.name(), PromiseRules.isRefused(node)));
+        NodeState known = nodes.getOrDefault(around.facts().node(), NodeState.absent(around.facts().node()));
+        switch (guard.resume()) {
+            case Answer.Given<Reply.Resumed> given -> resume(given.value(), known, topicId);
+            case Answer.Refused<Reply.Resumed> refused when refused.reason() == Refusal.NOT_ARMED -> beginAnew(topicId, true);
+            // A guard of an older release does not know the request.
+            case Answer.Refused<Reply.Resumed> refused when refused.reason() == Refusal.INVALID -> beginAnew(topicId, false);
+            case Answer.Refused<Reply.Resumed> refused -> throw new IOException("cannot resume: " + refused.detail());
+        }
         heart.nameRoles(() -> roles);
-        Map<String, Long> orders = around.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
-        if (guard.begin(new PresentIncarnation(incarnation, around.clockOrigin(), orders))
-                instanceof Answer.Refused<Reply.Done> refused) {
-            throw new IOException("the guard refused incarnation " + incarnation + ": " + refused.detail());
+        if (announcer != null) {
+            heart.announceTo(announcer);
+            peers.begin();
         }
         beatLog.follow();
         filing = new BeatFiling(
                 around.facts().node(), new BeatsFile(around.facts().machine()), heart::newestAcknowledged, heart::unacknowledged, seen);
         filing.begin();
-        LOG.info("lease=none node={} incarnation={} begins", around.facts().node(), incarnation);
         heart.begin();
+    }
+
+    private void beginAnew(String topicId, boolean guardPromises) throws Refused, IOException, InterruptedException {
+        incarnation = nextIncarnation();
+        awaitNothingAlive();
+        askDevice();
+        new IncarnationFile(around.facts().machine())
+                .write(new IncarnationRule.Filed(around.facts().bootId(), incarnation));
+        heart = heart(topicId);
+        announcer = guardPromises ? new Announcer(guard, incarnation, around.leaseClock()) : null;
+        Map<String, Long> orders = around.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
+        if (guard.begin(new PresentIncarnation(incarnation, around.clockOrigin(), orders))
+                instanceof Answer.Refused<Reply.Done> refused) {
+            throw new IOException("the guard refused incarnation " + incarnation + ": " + refused.detail());
+        }
+        LOG.info("lease=none node={} incarnation={} begins", around.facts().node(), incarnation);
+    }
+
+    private void resume(Reply.Resumed resumed, NodeState known, String topicId) throws IOException {
+        incarnation = resumed.present().incarnation();
+        if (IncarnationRule.isOver(incarnation, known)) {
+            guard.giveUp(incarnation, "the log says that it has ended");
+            guard.acknowledge(incarnation);
+            throw new IOException("incarnation " + incarnation + " ended while its services were away");
+        }
+        witnessClock = WitnessClock.startingAt(resumed.present().clockOrigin(), SystemClock.INSTANCE);
+        beatLog.skipToEnd();
+        askDevice();
+        heart = heart(topicId);
+        heart.resumeAfter(resumed.lastSeq());
+        announcer = new Announcer(guard, incarnation, around.leaseClock());
+        // The guard may have expired before there was a heart to hear of it.
+        GuardStatus status = guard.status().orThrow();
+        if (status.state() != GuardStatus.State.ARMED) {
+            guard.acknowledge(incarnation);
+            throw new IOException("incarnation " + incarnation + " ended while it was resumed");
+        }
+        LOG.info("lease=resumed node={} incarnation={} goes on with its guests", around.facts().node(), incarnation);
+    }
+
+    private void askDevice() throws IOException {
+        device = switch (guard.device()) {
+            case Answer.Given<Optional<WatchdogDevice>> given -> given.value();
+            case Answer.Refused<Optional<WatchdogDevice>> refused ->
+                throw new IOException("cannot use the watchdog device: " + refused.detail());
+        };
     }
 
     /** Returns once the guard holds no guest and is not killing any. Waits as long as that takes. */
@@ -149,6 +218,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         Optional<Incarnation> onLog = beatLog.readToEnd();
         IncarnationRule.Filed filed =
                 new IncarnationFile(around.facts().machine()).read().orElse(null);
+        // After the log: whoever sees a heartbeat of the machine that replaced this one must also see the replacement.
         NodeState known = around.log().node(around.facts().node()).orElseGet(() -> NodeState.absent(around.facts().node()));
         if (filed != null) {
             requireNewestDisk(filed, known);
@@ -196,7 +266,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
                 around.facts().node(), topicId, incarnation, around.facts().bootId(),
                 device.map(WatchdogDevice::name).orElseGet(guard::kind), settings.version());
         return new Heart(
-                pulse, timing(settings), around.leaseClock(), around.witnessClock(), seen, this::running, around.pool(),
+                pulse, timing(settings), around.leaseClock(), witnessClock, seen, this::running, around.pool(),
                 around.host(), around.hangingDisk(), beatWriter(), guard, new HeartNews());
     }
 
@@ -215,6 +285,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         if (refusal == null) {
             around.nodes().accept(next);
             beatLog.watch(next);
+            peers.take(next);
             heart.take(next.version(), timing(next));
         } else {
             LOG.warn("This node does not apply settings v{}: {}", next.version(), refusal);
@@ -227,6 +298,11 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         if (fence.ends(around.facts().node(), incarnation)) {
             heart.lapse(Lapsed.Reason.LEASE_EXPIRED, "the log says that it is fenced: " + fence.proof());
         }
+    }
+
+    @Override
+    public void refusePromises(String node, boolean refuses) {
+        peers.refuse(node, refuses);
     }
 
     /** The guard stops feeding first, so that each heartbeat that says so was sent after the device's last feed. */
@@ -263,7 +339,12 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
 
     /** What is left until the guard kills all guests; zero if it is not armed. Takes no lock. */
     Duration guardMargin() {
-        return heart == null ? Duration.ZERO : heart.guardMargin();
+        return heart == null ? Duration.ZERO : promises().map(PromiseStatus::left).orElseGet(heart::guardMargin);
+    }
+
+    /** Empty unless the guard is armed and exchanges promises. Takes no lock. */
+    Optional<PromiseStatus> promises() {
+        return announcer == null || end.isDone() ? Optional.empty() : announcer.status();
     }
 
     /** Waits for the end of this incarnation, and has the guard end its guests at once. */
@@ -280,7 +361,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         // Only stop() knows whether the end was orderly, and it has written the record if so.
         if (ended.reason() != Lapsed.Reason.STOPPED) {
             file(new Lapsed(
-                    around.facts().node(), incarnation, ended.reason(), around.witnessClock().now(), ended.detail()));
+                    around.facts().node(), incarnation, ended.reason(), witnessClock.now(), ended.detail()));
         }
         return ended;
     }
@@ -303,7 +384,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         heart.close();
         if (disarmed.isGiven() || disarmed.refusal().filter(Refusal.NOT_ARMED::equals).isPresent()) {
             file(new Lapsed(
-                    around.facts().node(), incarnation, Lapsed.Reason.STOPPED, around.witnessClock().now(), why));
+                    around.facts().node(), incarnation, Lapsed.Reason.STOPPED, witnessClock.now(), why));
         } else {
             LOG.warn("Incarnation {} did not stop cleanly, because the guard was not disarmed: {}", incarnation, disarmed);
         }
@@ -327,6 +408,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         if (filing != null) {
             filing.close();
         }
+        peers.close();
         beatLog.close();
         beats.close(Duration.ofSeconds(1));
         guard.close();
@@ -358,7 +440,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         @Override
         public void expiring(Reply.Expiring news) {
             if (heart != null) {
-                heart.lapse(Lapsed.Reason.GUARD_EXPIRED, news.detail());
+                heart.lapse(news.cause() == Lapse.LEASE_OVER ? Lapsed.Reason.LEASE_EXPIRED : Lapsed.Reason.GUARD_EXPIRED, news.detail());
             }
         }
 

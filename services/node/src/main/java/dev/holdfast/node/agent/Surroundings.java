@@ -5,6 +5,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.WitnessClock;
@@ -39,6 +40,7 @@ public record Surroundings(
         WitnessClock witnessClock,
         ClockReading clockOrigin,
         Consumer<ClusterSettings> nodes,
+        GuardPeers.Places guards,
         Supplier<PoolHealth> pool,
         Supplier<MachineHost> host,
         Supplier<Optional<Path>> hangingDisk,

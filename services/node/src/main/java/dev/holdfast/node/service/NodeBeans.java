@@ -221,7 +221,7 @@ final class NodeBeans {
         Agent agent = new Agent(new Surroundings(
                 facts, clients, decoder, encoders.byService(), LeaseClock.startingNow(clock),
                 WitnessClock.startingAt(origin, clock), origin,
-                routes::know, volumes, host::newest, disks::hanging, tally::acknowledged,
+                routes::know, routes, volumes, host::newest, disks::hanging, tally::acknowledged,
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);

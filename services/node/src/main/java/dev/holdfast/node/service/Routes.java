@@ -9,6 +9,7 @@ import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.cluster.ssh.SshSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.replication.Stall;
 import dev.holdfast.replication.transport.Bandwidth;
@@ -17,14 +18,15 @@ import dev.holdfast.replication.transport.SshLogins;
 import dev.holdfast.replication.transport.SshRoute;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How this node's replication reaches the others, and where it is reached, as the configuration says. */
-final class Routes {
+/** How this node's replication and guard reach the others, and where it is reached, as the configuration says. */
+final class Routes implements GuardPeers.Places {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(2);
     /** Two processes start, and keys are exchanged: seconds on a busy machine. */
@@ -61,6 +63,20 @@ final class Routes {
     synchronized void know(ClusterSettings settings) {
         timing = settings.timing();
         config = nodes.follow(settings);
+    }
+
+    @Override
+    public int port() {
+        return Ports.GUARD;
+    }
+
+    @Override
+    public Optional<String> addressOf(String node) {
+        if (!config.cluster().nodes().contains(node)) {
+            return Optional.empty();
+        }
+        InetSocketAddress looked = new InetSocketAddress(config.cluster().hostOf(node), Ports.GUARD);
+        return Optional.ofNullable(looked.getAddress()).map(InetAddress::getHostAddress);
     }
 
     InetSocketAddress listen() {

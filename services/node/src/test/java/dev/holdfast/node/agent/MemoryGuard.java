@@ -3,12 +3,17 @@ package dev.holdfast.node.agent;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PeerList;
 import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.host.clock.TimeLeft;
 import java.time.Duration;
@@ -16,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
@@ -38,6 +45,14 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     volatile Map<String, Long> running = Map.of();
     volatile NodeRoles roles;
     volatile WatchdogDevice device;
+    /** Whether it is of a release that exchanges promises. */
+    volatile boolean promises;
+    /** The answer to {@link #resume}; null if no incarnation waits. */
+    volatile Reply.Resumed waiting;
+
+    final BlockingQueue<HeartbeatNotice> notices = new LinkedBlockingQueue<>();
+    final BlockingQueue<PeerList> peers = new LinkedBlockingQueue<>();
+
     private final Semaphore feedings = new Semaphore(0);
 
     static GuardStatus status(GuardStatus.State state, int guests) {
@@ -97,6 +112,36 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     @Override
     public Answer<Reply.Running> running() {
         return new Answer.Given<>(new Reply.Running(running, roles));
+    }
+
+    @Override
+    public Answer<Reply.Resumed> resume() {
+        return waiting != null
+                ? new Answer.Given<>(waiting)
+                : new Answer.Refused<>(promises ? Refusal.NOT_ARMED : Refusal.INVALID, "nothing to resume");
+    }
+
+    @Override
+    public Answer<PromiseStatus> beforeHeartbeat(Incarnation incarnation, HeartbeatNotice notice) {
+        notices.add(notice);
+        GuardReport report = new GuardReport(Map.of(), true, Map.of(), null);
+        return new Answer.Given<>(new PromiseStatus(report, notice.lease(), Duration.ZERO, false));
+    }
+
+    @Override
+    public Answer<Reply.Done> pauseAsks(Incarnation incarnation) {
+        return answer("pauseAsks", new Reply.Done());
+    }
+
+    @Override
+    public Answer<Reply.Done> setPeers(PeerList list) {
+        peers.add(list);
+        return new Answer.Given<>(new Reply.Done());
+    }
+
+    @Override
+    public Answer<Reply.Done> knowPeer(String node, GuardContact contact) {
+        return new Answer.Given<>(new Reply.Done());
     }
 
     @Override

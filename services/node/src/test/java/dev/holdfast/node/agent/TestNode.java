@@ -6,6 +6,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.heartbeat.IncarnationFile;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.LeaseClock;
@@ -42,11 +43,24 @@ final class TestNode {
                 WitnessClock.startingAt(now, () -> now),
                 now,
                 settings -> {},
+                new LoopbackGuards(),
                 () -> null,
                 () -> null,
                 Optional::empty,
                 took -> {},
                 (beat, offset) -> {});
+    }
+
+    private record LoopbackGuards() implements GuardPeers.Places {
+        @Override
+        public int port() {
+            return 19088;
+        }
+
+        @Override
+        public Optional<String> addressOf(String node) {
+            return Optional.of("127.0.0." + (node.charAt(0) - 'a' + 1));
+        }
     }
 
     static ClusterSettings settings(long version, String cluster, String topicId, Timing timing) {

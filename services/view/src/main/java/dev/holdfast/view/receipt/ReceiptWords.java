@@ -232,7 +232,7 @@ public final class ReceiptWords {
             case RETENTION -> "a divergent branch is kept for a limited time";
             case OPERATOR -> "an operator asked for it";
             case PROBE -> "its service did not answer";
-            case TROUBLE, ALERT, BACKUP, POWER_FENCING, ROLES, WATCHDOG, LOG_GAP -> RuleWords.of(rule);
+            case TROUBLE, ALERT, BACKUP, POWER_FENCING, ROLES, WATCHDOG, LOG_GAP, PROMISES -> RuleWords.of(rule);
         };
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.placement.ReadinessRules;
@@ -23,6 +24,7 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
@@ -117,8 +119,9 @@ public final class Fencing implements Stage {
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
         if (guest != null && guest.runners().contains(runner)) {
             NodeState node = turn.state().node(report.node());
-            // Rule D5: after a long cut, the report may be read before the next heartbeat.
-            Duration sentAt = node.isDisarmed() && report.at().compareTo(node.sentAt()) > 0 ? report.at() : node.sentAt();
+            // After a long cut, the report may be read before the next heartbeat.
+            boolean outlivesLog = node.isDisarmed() || node.guard() != null;
+            Duration sentAt = outlivesLog && report.at().compareTo(node.sentAt()) > 0 ? report.at() : node.sentAt();
             turn.decide(Rule.R8_POSSIBLE_RUNNERS, proof, text -> new GuestEvent.RunnerDischarged(
                     guest.name(), runner, ending, sentAt, report.at(), text));
             return true;
@@ -136,7 +139,7 @@ public final class Fencing implements Stage {
         return (stopped.asked() || migrates) && !failing ? Ending.ASKED : Ending.FAILED;
     }
 
-    /** R6: K other voters proved a silence of T. */
+    /** R6 and V5: K other voters proved a silence of T, and release the node. */
     private static void checkSilence(Turn turn, NodeState node) {
         boolean nothingToFence = node.liveness() == Liveness.ABSENT
                 || node.liveness() == Liveness.FENCED
@@ -145,10 +148,13 @@ public final class Fencing implements Stage {
             return;
         }
         Duration needed = Silence.untilFenced(turn.state(), node);
-        if (Testimony.provenBy(turn.state(), node, needed) < Majority.WITNESSES) {
+        Predicate<NodeState> releases = witness -> PromiseRules.releases(witness, node.name());
+        if (Testimony.provenBy(turn.state(), node, needed, releases) < Majority.WITNESSES) {
             return;
         }
-        List<Evidence> evidence = Testimony.of(turn.state(), node);
+        List<Evidence> evidence = Testimony.of(turn.state(), node).stream()
+                .filter(each -> releases.test(turn.state().node(each.witness())))
+                .toList();
         Duration proven = Majority.provenByWitnesses(evidence.stream().map(Evidence::proven).toList());
         if (evidence.size() >= Majority.WITNESSES && proven.compareTo(needed) >= 0) {
             fence(
@@ -186,7 +192,7 @@ public final class Fencing implements Stage {
                 node.name(),
                 rule,
                 runner -> !runner.incarnation().isNewerThan(fenced),
-                node.isDisarmed() ? null : node.sentAt(),
+                node.isDisarmed() ? null : PromiseRules.lastHeardAt(turn.state(), node),
                 Reason.of("incarnation-fenced", "%s/%s is fenced", node.name(), fenced));
     }
 
@@ -214,6 +220,18 @@ public final class Fencing implements Stage {
         }
     }
 
+    /** Null unless a guard hears that of the node. */
+    private static Reason stillHeard(ClusterState state, String node) {
+        List<String> hearing = PromiseRules.hearing(state, node).stream().map(NodeState::name).toList();
+        return hearing.isEmpty()
+                ? null
+                : Reason.of(
+                        "guard-heard",
+                        "%s is not off: its guard still talks to %s, and its guests run. Switch it off first",
+                        node,
+                        Reason.join(" and ", hearing));
+    }
+
     /** A person's word that the power is off. Refused for a node that beats: it is certainly not off. */
     private static void onCommand(Turn turn, OperatorCommand command) {
         if (!(command.request() instanceof OperatorCommand.ConfirmOff confirm)
@@ -234,7 +252,7 @@ public final class Fencing implements Stage {
                                 : Answer.noNode(turn.state(), confirm.node());
                     case LIVE -> Reason.of("node-not-off", "%s beats: it is not off", confirm.node());
                     case FENCED -> Reason.of("confirm-of-fenced-node", "%s is fenced already", confirm.node());
-                    case SUSPECT, LAPSED, STOPPED -> null;
+                    case SUSPECT, LAPSED, STOPPED -> stillHeard(turn.state(), confirm.node());
                 };
         if (refusal == null) {
             fence(

@@ -5,6 +5,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent;
@@ -27,6 +28,7 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Orders to cut the power of a node: when one is given (F2), what answers it (F4), and what makes it void (F5). */
 final class PowerCuts {
@@ -244,8 +246,9 @@ final class PowerCuts {
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
+        Predicate<NodeState> hearsNoGuard = witness -> PromiseRules.hasNotHeard(witness, node.name(), patience);
         return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
-                && Testimony.provenBy(state, node, patience) >= Majority.WITNESSES;
+                && Testimony.provenBy(state, node, patience, hearsNoGuard) >= Majority.WITNESSES;
     }
 
     private static List<CutOrder> tries(NodeState node, CutPurpose purpose) {

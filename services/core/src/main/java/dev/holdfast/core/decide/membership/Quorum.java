@@ -83,12 +83,12 @@ public final class Quorum implements Stage {
         }
     }
 
-    /** A node that was added and never beat was never ordered to start anything. */
+    /** A node that was added and never beat was never ordered to start anything, unless this log has lost that. */
     private static boolean isKnownSince(ClusterState state, String name, Frozen frozen) {
         NodeState node = state.node(name);
         return node.liveness() == Liveness.FENCED
                 || node.lastOffset() > frozen.since().since()
-                || node.liveness() == Liveness.ABSENT && !state.isVoter(name);
+                || node.liveness() == Liveness.ABSENT && !state.isVoter(name) && !PromiseRules.isPromised(state, name);
     }
 
     private static void checkColdStart(Turn turn) {

@@ -2,6 +2,8 @@ package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
@@ -39,12 +41,32 @@ public final class SettingsRule {
         ClusterSettings current = state.settings();
         Reason refusal = current == null ? null : refusalOfSuccessor(state, current, next);
         refusal = refusal != null ? refusal : FencingChangeRule.refusalOf(state, next);
-        return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), refusalOfTiming(next));
+        return refusal != null ? refusal : either(GapRules.refusalOf(state, next.gap()), refusalOfTiming(state, next));
     }
 
-    private static Reason refusalOfTiming(ClusterSettings next) {
-        String unsafe = TimingRule.refusalOf(next.timing(), next.gap());
-        return unsafe == null ? null : Reason.of("timing-unsafe", "%s", unsafe);
+    private static Reason refusalOfTiming(ClusterState state, ClusterSettings next) {
+        // Before rules 4, "rapid" was a name like any other.
+        boolean knowsRapid = state.settings() == null || state.hasRules(RulesVersion.V4);
+        Timing timing = knowsRapid || !next.timing().isRapid() ? next.timing() : next.timing().withProfile("");
+        String unsafe = TimingRule.refusalOf(timing, next.gap());
+        if (unsafe != null) {
+            return Reason.of("timing-unsafe", "%s", unsafe);
+        }
+        boolean beginsToNeedThem = state.settings() != null
+                && TimingRule.needsPromises(timing)
+                && !TimingRule.needsPromises(state.settings().timing());
+        return beginsToNeedThem ? refusalWithoutPromises(state) : null;
+    }
+
+    private static Reason refusalWithoutPromises(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> node.mayRunWhatItNames() && (node.guard() == null || !node.guard().covered()))
+                .findFirst()
+                .map(node -> Reason.of(
+                        "no-promises",
+                        "profile rapid needs promises, and the guard of %s gets none: see 'holdfast doctor'",
+                        node.name()))
+                .orElse(null);
     }
 
     /** Why a node that runs those settings does not take these on, whoever says they are in force; null if it does. */

@@ -8,6 +8,7 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** What the other voters have proven about a silent node (rule R6). A node never testifies about itself. */
 public final class Testimony {
@@ -25,12 +26,17 @@ public final class Testimony {
 
     /** How many witnesses whose testimony counts have proven that much. Asked with every beat about every node. */
     public static int provenBy(ClusterState state, NodeState subject, Duration needed) {
+        return provenBy(state, subject, needed, _ -> true);
+    }
+
+    /** The same for those witnesses only. */
+    public static int provenBy(ClusterState state, NodeState subject, Duration needed, Predicate<NodeState> which) {
         double rho = state.settings().timing().rho();
         int witnesses = 0;
         for (Map.Entry<String, Base> entry : subject.bases().entrySet()) {
             Base base = entry.getValue();
             boolean proves = base.proven(state.node(entry.getKey()).sentAt(), rho).compareTo(needed) >= 0;
-            if (proves && counts(state, entry.getKey(), base)) {
+            if (proves && counts(state, entry.getKey(), base) && which.test(state.node(entry.getKey()))) {
                 witnesses++;
             }
         }

@@ -9,6 +9,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.placement.Pools;
 import dev.holdfast.core.decide.placement.Runners;
@@ -24,6 +25,7 @@ import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
@@ -115,6 +117,7 @@ public final class Liveness implements Stage {
         Pools.judge(turn, beat);
         checkRunning(turn, beat);
         suspectTheSilent(turn, beat);
+        PromiseRules.endOverdue(turn);
     }
 
     /**
@@ -140,6 +143,11 @@ public final class Liveness implements Stage {
         if (!beat.incarnation().equals(node.refused())) {
             turn.decide(Rule.R7_IGNORED, refusal, text -> new NodeEvent.BeatRefused(
                     beat.node(), beat.incarnation(), offset, text));
+        }
+        if (beat.guard() != null && node.incarnation() != null) {
+            // Rule V4: its acknowledgement lets that guard promise again, so the release in an older beat is void.
+            GuardReport both = node.guard() == null ? beat.guard().withoutContact() : node.guard().withPromisesOf(beat.guard());
+            turn.observe(state -> state.withNode(state.node(beat.node()).withGuard(both)));
         }
         if (node.isCurrent(beat.incarnation())) {
             turn.observe(state -> Observation.signOfLife(state, beat, offset));

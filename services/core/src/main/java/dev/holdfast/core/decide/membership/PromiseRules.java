@@ -1,0 +1,126 @@
+package dev.holdfast.core.decide.membership;
+
+import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/** What the decision maker reads from the promises in heartbeats (rules V5 and V7). */
+public final class PromiseRules {
+    /** How long a node may be silent on a moving log while its guard asks for promises. */
+    public static final Duration WITHOUT_HEARTBEATS = Duration.ofSeconds(30);
+    /** The same while its services restart. */
+    public static final Duration WITHOUT_SERVICES = Duration.ofMinutes(2);
+
+    private PromiseRules() {}
+
+    /** V5: whether the newest heartbeat of the witness releases the node. */
+    public static boolean releases(NodeState witness, String node) {
+        return witness.guard() == null || !witness.guard().promises(node);
+    }
+
+    /** Whether the witness has not heard the node's guard for that long, or never. */
+    public static boolean hasNotHeard(NodeState witness, String node, Duration time) {
+        HeardGuard guard = heardBy(witness, node);
+        return guard == null || guard.unheard().compareTo(time) >= 0;
+    }
+
+    /** The live voters whose guard hears that of the node. */
+    public static List<NodeState> hearing(ClusterState state, String node) {
+        return state.nodes().values().stream()
+                .filter(witness -> witness.isLive()
+                        && heardBy(witness, node) != null
+                        && heardBy(witness, node).isHeard())
+                .toList();
+    }
+
+    /** The node's clock at its last heartbeat, or at the last ask of its guard if that is later. Its guests wrote until then. */
+    public static Duration lastHeardAt(ClusterState state, NodeState node) {
+        Duration last = node.sentAt();
+        for (NodeState witness : state.nodes().values()) {
+            HeardGuard guard = heardBy(witness, node.name());
+            if (guard != null
+                    && guard.clock() != null
+                    && node.incarnation().equals(guard.incarnation())
+                    && guard.clock().compareTo(last) > 0) {
+                last = guard.clock();
+            }
+        }
+        return last;
+    }
+
+    /** Whether a live voter withholds its word for a fence of the node. */
+    public static boolean isPromised(ClusterState state, String node) {
+        return state.nodes().values().stream().anyMatch(witness -> witness.isLive() && !releases(witness, node));
+    }
+
+    /** Whether the guards are to refuse that node their promises. */
+    public static boolean isRefused(NodeState node) {
+        return node.promisesEnded() || node.liveness() == Liveness.FENCED;
+    }
+
+    /** V7: ends the promises to each node that lives on them although the log moves. */
+    public static void endOverdue(Turn turn) {
+        ClusterState state = turn.state();
+        for (NodeState node : state.nodes().values()) {
+            boolean silent = !node.isLive() && node.liveness() != Liveness.ABSENT;
+            if (silent && !isRefused(node) && !node.isDisarmed() && !state.settings().disarmed()) {
+                endIfOverdue(turn, node);
+            }
+        }
+    }
+
+    private static void endIfOverdue(Turn turn, NodeState node) {
+        ClusterState state = turn.state();
+        ServicesState services = hearing(state, node.name()).stream()
+                .map(witness -> heardBy(witness, node.name()).services())
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        if (services == null) {
+            return;
+        }
+        Duration limit = limit(services);
+        long rounds = Math.max(
+                state.settings().suspectRounds(),
+                Math.ceilDiv(limit.toNanos(), state.settings().timing().beat().toNanos()));
+        if (Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
+                && Testimony.provenBy(state, node, limit) >= Majority.WITNESSES) {
+            turn.decide(
+                    Rule.PROMISES,
+                    Testimony.of(state, node),
+                    reason(services, DurationText.of(limit)),
+                    text -> new NodeEvent.PromisesEnded(node.name(), node.incarnation(), text));
+        }
+    }
+
+    /** How long the guests of a node with such services run on while it sends no heartbeats. */
+    public static Duration limit(ServicesState services) {
+        return switch (services) {
+            case RUNNING -> WITHOUT_HEARTBEATS;
+            case RESTARTING -> WITHOUT_SERVICES;
+            case DISK_HANGS -> Duration.ZERO;
+        };
+    }
+
+    private static Reason reason(ServicesState services, String limit) {
+        return switch (services) {
+            case RUNNING -> Reason.of("log-unreachable", "its heartbeats have not reached the log for %s", limit);
+            case RESTARTING -> Reason.of("services-away", "its services have not returned within %s", limit);
+            case DISK_HANGS -> Reason.of("services-away-disk-hangs", "its services are away, and its disk hangs");
+        };
+    }
+
+    private static HeardGuard heardBy(NodeState witness, String node) {
+        return witness.guard() == null ? null : witness.guard().heard().get(node);
+    }
+}

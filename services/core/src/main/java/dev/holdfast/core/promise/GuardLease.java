@@ -1,0 +1,128 @@
+package dev.holdfast.core.promise;
+
+import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.node.Incarnation;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The lease of one incarnation as its guard holds it: by the log's acknowledgements or by promises, whichever ends later (rule
+ * V3). Times are on the guard's lease clock. The guard's {@code Watch} makes its end final.
+ *
+ * @param logEnd when the lease by acknowledgements ends
+ * @param length the lease that the newest heartbeat named
+ * @param wd the watchdog time that the guard was fed with last
+ * @param times what it asks for: never more than an acknowledged heartbeat named, nor more than the newest one names
+ * @param named those of the newest heartbeat
+ * @param namedSince the first heartbeat that named them
+ * @param promises the newest ask that each voter has answered with "yes"
+ */
+public record GuardLease(
+        Duration logEnd,
+        Duration length,
+        Duration wd,
+        PromiseTimes times,
+        PromiseTimes named,
+        long namedSince,
+        Map<String, Ask> promises) {
+    /** Several heartbeats in a row are missing by then. */
+    private static final Duration WITHOUT_LOG = Duration.ofSeconds(2);
+
+    public GuardLease {
+        promises = Map.copyOf(promises);
+    }
+
+    /** Before the first heartbeat of an incarnation. It is worth nothing until the guard is armed. */
+    public static GuardLease first(HeartbeatNotice notice) {
+        return new GuardLease(
+                Duration.ZERO, notice.lease(), Duration.ZERO, notice.times(), notice.times(), notice.seq(), Map.of());
+    }
+
+    /** How many of the other voters must promise, so that any K witnesses include one of them. */
+    public static int promisesNeeded(int otherVoters) {
+        return otherVoters - Majority.WITNESSES + 1;
+    }
+
+    /** Shorter times count at once, because whoever reads that heartbeat may rely on them. Longer ones wait for the log. */
+    public GuardLease beforeHeartbeat(HeartbeatNotice notice, Duration now) {
+        PromiseTimes next = notice.times();
+        long since = next.equals(named) ? namedSince : notice.seq();
+        boolean counts = notice.ackedSeq() >= since || next.span().compareTo(times.span()) <= 0;
+        return new GuardLease(
+                earlier(logEnd, now.plus(notice.lease())), notice.lease(), wd, counts ? next : times, next, since, promises);
+    }
+
+    /** A feeding that was held up may name a lease that has been given up since. That one changes nothing. */
+    public GuardLease fed(Duration left, Duration newWd, Duration now) {
+        return left.compareTo(length) > 0
+                ? this
+                : new GuardLease(now.plus(left), length, newWd, times, named, namedSince, promises);
+    }
+
+    /** That voter has answered the ask with "yes". */
+    public GuardLease promised(String voter, Ask ask) {
+        Ask before = promises.get(voter);
+        if (before != null && before.sentAt().compareTo(ask.sentAt()) >= 0) {
+            return this;
+        }
+        Map<String, Ask> next = new HashMap<>(promises);
+        next.put(voter, ask);
+        return new GuardLease(logEnd, length, wd, times, named, namedSince, next);
+    }
+
+    public Ask ask(Incarnation incarnation, Duration now, Duration clock, ServicesState services) {
+        return new Ask(incarnation, now, times.span(), times.duration(), clock, services, isWithoutLog(now));
+    }
+
+    /** The time since the newest acknowledged heartbeat was sent. */
+    public Duration unacknowledged(Duration now) {
+        return now.minus(logEnd.minus(length));
+    }
+
+    /** When the lease by promises ends; zero if too few voters have promised. */
+    public Duration promisedEnd(int needed) {
+        return promises.values().stream()
+                .map(ask -> ask.sentAt().plus(earlier(ask.span(), times.span())).minus(wd))
+                .sorted(Comparator.reverseOrder())
+                .skip(needed - 1L)
+                .findFirst()
+                .orElse(Duration.ZERO);
+    }
+
+    public Duration end(int needed) {
+        Duration promised = promisedEnd(needed);
+        return promised.compareTo(logEnd) > 0 ? promised : logEnd;
+    }
+
+    /** Whether the log has stopped acknowledging, and promises keep the lease. */
+    public boolean isOnPromises(int needed, Duration now) {
+        return isWithoutLog(now) && promisedEnd(needed).compareTo(logEnd) > 0;
+    }
+
+    /**
+     * The watch with the deadline that this lease allows now (rule R5). It is never far off, because the guests' addresses end with it
+     * even if the guard stands still.
+     *
+     * @return empty if the lease would not outlive the timer of the watchdog device, so that the deadline stays as it is
+     */
+    public Optional<Watch.Armed> renewed(Watch.Armed armed, int needed, boolean hasDevice, Duration now) {
+        Duration end = end(needed);
+        if (hasDevice && now.plus(wd).compareTo(end) >= 0) {
+            return Optional.empty();
+        }
+        Duration deadline = earlier(end, now.plus(hasDevice ? wd : times.span()));
+        return Optional.of(new Watch.Armed(armed.incarnation(), wd, deadline, armed.checkedIn()));
+    }
+
+    private boolean isWithoutLog(Duration now) {
+        return unacknowledged(now).compareTo(WITHOUT_LOG) > 0;
+    }
+
+    private static Duration earlier(Duration one, Duration other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.holdfast.core.promise;
+
+import dev.holdfast.core.state.Sorted;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a guard says in a heartbeat of its node.
+ *
+ * @param heard the guards that have asked it, by node. A node that is missing is released
+ * @param covered whether enough voters promise that its own guests would outlive the log
+ * @param paths to each other voter
+ * @param contact null while the others know it
+ */
+public record GuardReport(
+        Map<String, HeardGuard> heard, boolean covered, Map<String, PeerPaths> paths, GuardContact contact) {
+    public GuardReport {
+        heard = Sorted.map(heard);
+        paths = Sorted.map(paths);
+    }
+
+    /** Whether it withholds its word for a fence of that node. */
+    public boolean promises(String node) {
+        return heard.containsKey(node) && heard.get(node).promised();
+    }
+
+    public GuardReport withoutContact() {
+        return contact == null ? this : new GuardReport(heard, covered, paths, null);
+    }
+
+    /** This report, with each promise of the other one added. */
+    public GuardReport withPromisesOf(GuardReport other) {
+        Map<String, HeardGuard> both = new TreeMap<>(heard);
+        other.heard.forEach((node, guard) -> both.merge(node, guard, (own, _) -> guard.promised() ? guard : own));
+        return new GuardReport(both, covered, paths, null);
+    }
+}

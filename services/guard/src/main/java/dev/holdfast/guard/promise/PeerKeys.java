@@ -1,0 +1,116 @@
+package dev.holdfast.guard.promise;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.X509EncodedKeySpec;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Signs and verifies datagrams. A guard makes its key at its start, and learns the others' from their heartbeats. No certificate and no
+ * date is involved, so nothing here fails together with Kafka's TLS. Used by one thread.
+ */
+final class PeerKeys {
+    private static final String CURVE = "X25519";
+    private static final String HMAC = "HmacSHA256";
+
+    /** A datagram that the guard of that node has written. */
+    record Verified(String node, Datagram datagram) {}
+
+    /**
+     * Each direction has its own key.
+     *
+     * @param newest for asks and for answers on each path, when the newest ask was sent: an older or repeated datagram is dropped
+     */
+    private record Peer(String node, String key, Mac to, Mac from, Map<Integer, Duration> newest) {}
+
+    private final String cluster;
+    private final String node;
+    private final KeyPair own;
+    private final long ownId;
+    private final Map<String, Peer> byNode = new HashMap<>();
+    private final Map<Long, Peer> byId = new HashMap<>();
+
+    PeerKeys(String cluster, String node) throws GeneralSecurityException {
+        this.cluster = cluster;
+        this.node = node;
+        this.own = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
+        this.ownId = idOf(own.getPublic().getEncoded());
+    }
+
+    String publicKey() {
+        return Base64.getEncoder().encodeToString(own.getPublic().getEncoded());
+    }
+
+    /** @throws IllegalArgumentException if the key is no base64 */
+    void know(String other, String key) throws GeneralSecurityException {
+        if (byNode.containsKey(other) && byNode.get(other).key().equals(key)) {
+            return;
+        }
+        byte[] encoded = Base64.getDecoder().decode(key);
+        KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
+        agreement.init(own.getPrivate());
+        agreement.doPhase(KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(encoded)), true);
+        byte[] secret = agreement.generateSecret();
+        Peer peer = new Peer(other, key, derive(secret, node, other), derive(secret, other, node), new HashMap<>());
+        byId.values().remove(byNode.put(other, peer));
+        byId.put(idOf(encoded), peer);
+    }
+
+    void keepOnly(Set<String> nodes) {
+        byNode.keySet().retainAll(nodes);
+        byId.values().removeIf(peer -> !nodes.contains(peer.node()));
+    }
+
+    /** Empty while the key of that node's guard is not known. */
+    Optional<ByteBuffer> sign(String other, Datagram datagram) {
+        return Optional.ofNullable(byNode.get(other)).map(peer -> datagram.write(ownId, peer.to()));
+    }
+
+    /** Empty for anything but a new datagram of a known guard. */
+    Optional<Verified> verify(ByteBuffer bytes) {
+        Peer peer = bytes.remaining() == Datagram.BYTES ? byId.get(Datagram.senderOf(bytes)) : null;
+        return peer == null
+                ? Optional.empty()
+                : Datagram.read(bytes, peer.from())
+                        .filter(datagram -> isNew(peer, datagram))
+                        .map(datagram -> new Verified(peer.node(), datagram));
+    }
+
+    private static boolean isNew(Peer peer, Datagram datagram) {
+        int series = datagram.path() + (datagram.kind() == Datagram.Kind.ASK ? 0 : Datagram.MOST_PATHS);
+        Duration newest = peer.newest().get(series);
+        if (newest != null && newest.compareTo(datagram.ask().sentAt()) >= 0) {
+            return false;
+        }
+        peer.newest().put(series, datagram.ask().sentAt());
+        return true;
+    }
+
+    private Mac derive(byte[] secret, String from, String to) throws GeneralSecurityException {
+        String use = String.join("\n", "holdfast promises", cluster, from, to);
+        return mac(mac(secret).doFinal(use.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static Mac mac(byte[] key) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance(HMAC);
+        mac.init(new SecretKeySpec(key, HMAC));
+        return mac;
+    }
+
+    /** The encoding ends with the key itself. */
+    private static long idOf(byte[] encoded) {
+        return ByteBuffer.wrap(encoded).getLong(encoded.length - Long.BYTES);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.holdfast.heartbeat;
+
+import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.guard.client.AgentGuard;
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.protocol.PeerList;
+import dev.holdfast.guard.protocol.Reply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the guard what the log says of the other nodes: who they are, how their guards are reached, and who gets no more promises. A
+ * thread of its own does it, because the lookup of an address reads a file.
+ */
+public final class GuardPeers implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardPeers.class);
+    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final int MOST_NETWORKS = 16;
+
+    /** Where the guards are. */
+    public interface Places {
+        int port();
+
+        /** The IPv4 address at which this node reaches that one, or listens itself; empty if it is not known. */
+        Optional<String> addressOf(String node);
+    }
+
+    private final String node;
+    private final AgentGuard guard;
+    private final Places places;
+    private final Supplier<MachineHost> host;
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final Map<String, GuardContact> contacts = new ConcurrentHashMap<>();
+    private final Ticks ticks = new Ticks("guard-peers", () -> LOOK, this::tell);
+    private final Map<String, GuardContact> toldContacts = new HashMap<>();
+    private volatile ClusterSettings settings;
+    private PeerList told;
+
+    public GuardPeers(String node, ClusterSettings settings, AgentGuard guard, Places places, Supplier<MachineHost> host) {
+        this.node = node;
+        this.settings = settings;
+        this.guard = guard;
+        this.places = places;
+        this.host = host;
+    }
+
+    public void begin() {
+        ticks.begin();
+    }
+
+    public void take(ClusterSettings next) {
+        settings = next;
+        ticks.early();
+    }
+
+    /** Whether the guard is to refuse that node its promises (rule V7). */
+    public void refuse(String other, boolean refuses) {
+        if (refuses ? refused.add(other) : refused.remove(other)) {
+            ticks.early();
+        }
+    }
+
+    /** A heartbeat was read, and its signature checked. Does not block. */
+    public void heard(Heartbeat beat) {
+        GuardContact contact = beat.guard() == null ? null : beat.guard().contact();
+        if (contact != null && !beat.node().equals(node) && !contact.equals(contacts.put(beat.node(), contact))) {
+            ticks.early();
+        }
+    }
+
+    private void tell() {
+        PeerList peers = peers();
+        if (!peers.equals(told) && isTaken(guard.setPeers(peers))) {
+            told = peers;
+            toldContacts.clear();
+        }
+        contacts.forEach((other, contact) -> {
+            if (!contact.equals(toldContacts.get(other)) && isTaken(guard.knowPeer(other, contact))) {
+                toldContacts.put(other, contact);
+            }
+        });
+    }
+
+    private static boolean isTaken(Answer<Reply.Done> answer) {
+        if (answer instanceof Answer.Refused<Reply.Done> refusal) {
+            LOG.warn("Cannot tell the guard of the other nodes, retrying: {}", refusal.detail());
+        }
+        return answer.isGiven();
+    }
+
+    private PeerList peers() {
+        ClusterSettings cluster = settings;
+        Map<String, String> addresses = new HashMap<>();
+        cluster.nodes().forEach(each -> addresses.put(each, places.addressOf(each).orElse("")));
+        String own = Objects.requireNonNullElse(addresses.remove(node), "");
+        return new PeerList(cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), refused);
+    }
+
+    /** Nodes on loopback share their host, so its other networks are no paths between them. */
+    private List<String> networks(String own) {
+        MachineHost found = host.get();
+        if (isLoopback(own)) {
+            return List.of();
+        }
+        if (found == null) {
+            return told == null ? List.of() : told.networks();
+        }
+        return found.interfaces().stream()
+                .flatMap(card -> card.addresses().stream())
+                .filter(network -> !isLoopback(network) && !network.contains(":") && !network.startsWith(own + "/"))
+                .sorted()
+                .limit(MOST_NETWORKS)
+                .toList();
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.startsWith("127.");
+    }
+
+    @Override
+    public void close() {
+        ticks.endNow();
+    }
+}
