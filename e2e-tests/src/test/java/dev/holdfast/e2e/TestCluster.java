@@ -450,7 +450,7 @@ final class TestCluster implements AutoCloseable {
         await("load is acknowledged", Duration.ofSeconds(30), () -> load.rowsAcknowledged() > settings.rowsPerSecond() / 4);
     }
 
-    private String url() {
+    String url() {
         if (machines.guestAddress() != null) {
             return DatabaseGuest.url(machines.guestAddress(), PORT);
         }

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.NodeRoles;
 import java.time.Duration;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class Machine {
     public PoolHealth pool;
     public MachineHost host;
     public NodeRoles roles;
+    public GuardReport guard;
     public long seq;
     public long ackedSeq;
     public long acked = -1;
@@ -81,6 +83,6 @@ public final class Machine {
         lastSentAt = clock(world);
         return new Heartbeat(
                 name, topicId, incarnation, bootId, seq, seen, ackedSeq, acked, lastSentAt, lease, wd, guardKind,
-                settingsVersion, running, pool, host, roles);
+                settingsVersion, running, pool, host, roles, guard);
     }
 }

@@ -1,0 +1,194 @@
+package dev.holdfast.e2e;
+
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.lab.guest.DemoGuest;
+import dev.holdfast.lab.load.Gap;
+import dev.holdfast.lab.load.LoadClient;
+import dev.holdfast.lab.load.LoadListener;
+import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.lab.load.LoadSettings;
+import dev.holdfast.operations.request.Operator;
+import dev.holdfast.setup.local.NodeProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A program and a mirrored machine under load, which must not notice what is done to Holdfast.
+ *
+ * <pre>
+ * try (TestCluster cluster = TestCluster.withDatabase("db", interval); Untouched guests = Untouched.on(cluster)) {
+ *     guests.stayUntouched("a stall", () -> ...);
+ * }
+ * </pre>
+ */
+final class Untouched implements AutoCloseable {
+    static final String MACHINE = "vm";
+
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int ROWS_PER_SECOND = 20;
+
+    static {
+        // Where the recipe of the machine's disk is.
+        System.setProperty(
+                "holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
+    }
+
+    /** A client of one guest, and the silences that it has seen. */
+    private static final class Client implements LoadListener {
+        private final List<Gap> gaps = new CopyOnWriteArrayList<>();
+        private final LoadClient load;
+
+        Client(LoadSettings settings) {
+            load = LoadClient.start(settings.atMost(ROWS_PER_SECOND), this);
+        }
+
+        @Override
+        public void lost(long lastAnswerAt) {
+            // Its length is known when it ends.
+        }
+
+        @Override
+        public void answering(Gap gap) {
+            gaps.add(gap);
+        }
+
+        /** Zero for one too short to be noticed. */
+        Duration longestSilence() {
+            return gaps.stream().map(Gap::length).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        }
+    }
+
+    private final TestCluster cluster;
+    private final Client program;
+    /** Null without a machine. */
+    private Client machine;
+
+    private Untouched(TestCluster cluster) {
+        this.cluster = cluster;
+        this.program = new Client(LoadSettings.of(cluster.url(), "run" + System.nanoTime()));
+    }
+
+    /** The cluster's database alone. */
+    static Untouched program(TestCluster cluster) {
+        return new Untouched(cluster);
+    }
+
+    /** The cluster's database, and a new mirrored machine beside it. */
+    static Untouched on(TestCluster cluster) {
+        DemoGuest kind = DemoGuest.ofKind("vm").orElseThrow().synchronous().named(MACHINE);
+        Optional<String> missing = kind.missing();
+        Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse("") + "; infra/ci/prepare installs it");
+        cluster.keepFromOthers();
+        String address = cluster.machines().config().net() + ".100.2";
+        kind.prepare(cluster.processes());
+        new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE)
+                .declare(kind.spec(address, cluster.machines().evidence(), Duration.ofSeconds(10)))
+                .orFailed();
+        Untouched guests = new Untouched(cluster);
+        guests.machine = new Client(kind.load(address, "run" + System.nanoTime()));
+        try {
+            guests.awaitProtected();
+            return guests;
+        } catch (RuntimeException | AssertionError failed) {
+            guests.close();
+            throw failed;
+        }
+    }
+
+    GuestState machine() {
+        return cluster.state().orElseThrow().guests().get(MACHINE);
+    }
+
+    /** Waits until all nodes are back, and the machine answers with its mirror in sync. */
+    void awaitProtected() {
+        cluster.awaitCalm();
+        awaitMirror();
+    }
+
+    void awaitMirror() {
+        if (machine != null) {
+            cluster.await("the machine answers, and its mirror is in sync", PATIENCE, () -> cluster.state()
+                    .map(state -> state.guests().get(MACHINE))
+                    .filter(guest -> guest.completeMirror().isPresent()
+                            && guest.phase() instanceof GuestPhase.Running running
+                            && running.answering())
+                    .isPresent());
+        }
+    }
+
+    /** Both guests keep their processes and their rows, and neither is silent for over a second. */
+    void stayUntouched(String what, Runnable fault) {
+        assertThat(outlive(what, fault)).as("the machine's silence in %s", what).isLessThanOrEqualTo(LONGEST_SILENCE);
+    }
+
+    /**
+     * The same, but the machine's writes may wait. The fault must have been repaired when it returns.
+     *
+     * @return for how long they waited
+     */
+    Duration outlive(String what, Runnable fault) {
+        List<Client> clients = machine == null ? List.of(program) : List.of(program, machine);
+        clients.forEach(this::awaitRows);
+        Set<ProcessIdentity> before = guestProcesses();
+        assertThat(before).hasSizeGreaterThanOrEqualTo(clients.size());
+        clients.forEach(client -> client.gaps.clear());
+
+        fault.run();
+
+        assertThat(before).as("the guests' processes after %s", what).allMatch(ProcessIdentity::isAlive);
+        clients.forEach(this::awaitRows);
+        Duration silence = program.longestSilence();
+        Duration waited = machine == null ? Duration.ZERO : machine.longestSilence();
+        System.out.printf(
+                "untouched by %s: the program was silent for %d ms at most, the machine for %d ms%n",
+                what, silence.toMillis(), waited.toMillis());
+        assertThat(silence).as("the program's silence in %s", what).isLessThanOrEqualTo(LONGEST_SILENCE);
+        clients.forEach(client -> requireAllRows(client, what));
+        return waited;
+    }
+
+    private Set<ProcessIdentity> guestProcesses() {
+        return cluster.machines().config().nodes().stream()
+                .flatMap(node -> cluster.guestProcesses(node).stream())
+                .map(NodeProcess::identity)
+                .collect(Collectors.toSet());
+    }
+
+    private void awaitRows(Client client) {
+        int before = client.load.rowsAcknowledged();
+        cluster.await(
+                (client == program ? "the program" : "the machine") + " takes rows",
+                PATIENCE,
+                () -> client.load.rowsAcknowledged() > before + 1 && client.load.answering());
+    }
+
+    private static void requireAllRows(Client client, String what) {
+        try {
+            LoadReport rows = client.load.check(PATIENCE);
+            assertThat(rows.rowsLost() + rows.rowsCorrupt())
+                    .as("lost or corrupt rows after %s: %s", what, rows)
+                    .isZero();
+        } catch (TimeoutException | ExecutionException | InterruptedException failed) {
+            throw new AssertionError("the rows cannot be read after " + what, failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        program.load.close();
+        if (machine != null) {
+            machine.load.close();
+        }
+    }
+}
