@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * State of one direction of one link.
  *
- * @param cut   whether bytes are dropped
+ * @param cut   whether bytes are dropped, on all ports or on some
  * @param delay how much later bytes arrive; zero normally
  */
 public record LinkStatus(String from, String to, boolean cut, Duration delay) {

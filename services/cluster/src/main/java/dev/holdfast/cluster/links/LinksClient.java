@@ -49,6 +49,16 @@ public final class LinksClient {
         ask("heal " + from + " " + to);
     }
 
+    /** As {@link #cut(String, String)}, for one class of ports. */
+    public void cut(String from, String to, Traffic traffic) throws IOException {
+        ask("cut " + from + " " + to + " " + traffic.word());
+    }
+
+    /** As {@link #heal(String, String)}, for one class of ports. A delay stays. */
+    public void heal(String from, String to, Traffic traffic) throws IOException {
+        ask("heal " + from + " " + to + " " + traffic.word());
+    }
+
     /** Undoes every cut and delay. */
     public void healAll() throws IOException {
         ask("heal all");

@@ -3,6 +3,7 @@ package dev.holdfast.node.init;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -23,14 +24,14 @@ public final class FreeNet {
     public static Net first(int nodes) {
         return IntStream.rangeClosed(Net.FIRST, Net.LAST)
                 .mapToObj(octet -> new Net("127." + octet))
-                .filter(net -> isFree(net, nodes))
+                .filter(net -> isFree(net, nodes) && addresses(net, nodes).stream().allMatch(FreeNet::isFreeForGuard))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no free network among 127.77 to 127.99: a port of "
-                        + Ports.ALL + " is in use in each (a program listening on all addresses blocks them all: "
-                        + "look with 'ss -ltnp')"));
+                        + Ports.ALL + " or UDP port " + Ports.GUARD + " is in use in each (a program listening on all addresses "
+                        + "blocks them all: look with 'ss -ltunp')"));
     }
 
-    /** Whether a cluster of that size could listen everywhere in this net right now. */
+    /** Whether a cluster of that size could listen on all its TCP ports in this net right now. It needs no more to run. */
     public static boolean isFree(Net net, int nodes) {
         return addresses(net, nodes).stream()
                 .allMatch(address -> Ports.ALL.stream().allMatch(port -> canBind(address, port)));
@@ -47,6 +48,14 @@ public final class FreeNet {
             }
         }
         return addresses;
+    }
+
+    private static boolean isFreeForGuard(String address) {
+        try (DatagramSocket _ = new DatagramSocket(new InetSocketAddress(address, Ports.GUARD))) {
+            return true;
+        } catch (IOException inUse) {
+            return false;
+        }
     }
 
     private static boolean canBind(String address, int port) {

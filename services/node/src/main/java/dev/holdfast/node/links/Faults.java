@@ -3,21 +3,21 @@ package dev.holdfast.node.links;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Which directions are cut or delayed at present. Used by the relays' thread only. */
 final class Faults {
-    private final Set<Direction> cut = new HashSet<>();
+    private final Map<Direction, Set<Integer>> cutPorts = new HashMap<>();
     private final Map<Direction, Duration> delays = new HashMap<>();
 
-    void cut(Direction direction) {
-        cut.add(direction);
+    void cut(Direction direction, List<Integer> ports) {
+        cutPorts(direction).addAll(ports);
     }
 
-    void heal(Direction direction) {
-        cut.remove(direction);
-        delays.remove(direction);
+    void heal(Direction direction, List<Integer> ports) {
+        ports.forEach(cutPorts(direction)::remove);
     }
 
     void delay(Direction direction, Duration delay) {
@@ -28,16 +28,24 @@ final class Faults {
         }
     }
 
-    boolean isCut(Direction direction) {
-        return cut.contains(direction);
+    boolean isCut(Direction direction, int port) {
+        return cutPorts(direction).contains(port);
+    }
+
+    boolean isAnyCut(Direction direction) {
+        return !cutPorts(direction).isEmpty();
     }
 
     /** No TCP handshake completes unless both directions work. */
-    boolean canConnect(Direction direction) {
-        return !isCut(direction) && !isCut(direction.opposite());
+    boolean canConnect(Direction direction, int port) {
+        return !isCut(direction, port) && !isCut(direction.opposite(), port);
     }
 
     Duration delay(Direction direction) {
         return delays.getOrDefault(direction, Duration.ZERO);
+    }
+
+    private Set<Integer> cutPorts(Direction direction) {
+        return cutPorts.computeIfAbsent(direction, _ -> new HashSet<>());
     }
 }

@@ -113,7 +113,7 @@ final class Flow {
     }
 
     private boolean swallows() {
-        return lost || faults.isCut(direction);
+        return lost || faults.isCut(direction, connection.port());
     }
 
     private void pass(ByteBuffer chunk) throws IOException {

@@ -5,6 +5,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.links.LinkStatus;
 import dev.holdfast.cluster.links.LinksClient;
+import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.host.file.AtomicFile;
 import java.io.BufferedReader;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
  * <pre>
  * cut a b        bytes from a to b are dropped; no new connection between the two, whoever opens it
  * heal a b       bytes from a to b pass again, without delay
+ * cut a b guard  as cut, for one class of ports: kafka, guard or replication
+ * heal a b guard as heal, for one class of ports; a delay stays
  * silence a      cut in both directions between a and every other node
  * heal all       everything passes again
  * delay a b 20   bytes from a to b arrive 20 ms later; 0 to 60000
@@ -180,17 +183,19 @@ final class LinksControl implements AutoCloseable {
     private List<String> apply(String line) {
         List<String> words = List.of(line.strip().split("\\s+"));
         switch (words.getFirst() + "/" + (words.size() - 1)) {
-            case "cut/2" -> relays.cut(direction(words));
+            case "cut/2" -> relays.cut(direction(words), Relays.PORTS);
+            case "cut/3" -> relays.cut(direction(words), Traffic.named(words.get(3)).ports());
             case "heal/1" -> healAll(words.get(1));
             case "heal/2" -> relays.heal(direction(words));
+            case "heal/3" -> relays.heal(direction(words), Traffic.named(words.get(3)).ports());
             case "silence/1" -> silence(cluster.idOf(words.get(1)));
             case "delay/3" -> relays.faults().delay(direction(words), delay(words.get(3)));
             case "reload/0" -> reload();
             case "status/0" -> {
                 return status();
             }
-            default -> throw new IllegalArgumentException("'" + line + "' is not a known command. Use: cut FROM TO, heal FROM TO, "
-                    + "heal all, silence NODE, delay FROM TO MS, reload, status");
+            default -> throw new IllegalArgumentException("'" + line + "' is not a known command. Use: cut FROM TO [TRAFFIC], "
+                    + "heal FROM TO [TRAFFIC], heal all, silence NODE, delay FROM TO MS, reload, status");
         }
         return List.of();
     }
@@ -207,7 +212,8 @@ final class LinksControl implements AutoCloseable {
     }
 
     private void silence(int node) {
-        relays.directions().stream().filter(direction -> direction.from() == node || direction.to() == node).forEach(relays::cut);
+        relays.directions().stream().filter(direction -> direction.from() == node || direction.to() == node)
+                .forEach(direction -> relays.cut(direction, Relays.PORTS));
     }
 
     private static Duration delay(String text) {
@@ -237,7 +243,7 @@ final class LinksControl implements AutoCloseable {
 
     private List<String> status() {
         Stream<String> links = relays.directions().stream().map(direction -> new LinkStatus(
-                cluster.nodeOf(direction.from()), cluster.nodeOf(direction.to()), relays.faults().isCut(direction),
+                cluster.nodeOf(direction.from()), cluster.nodeOf(direction.to()), relays.faults().isAnyCut(direction),
                 relays.faults().delay(direction)).line());
         return Stream.concat(links, Stream.of("connections " + relays.connectionCount())).toList();
     }

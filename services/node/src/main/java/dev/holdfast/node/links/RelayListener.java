@@ -52,6 +52,10 @@ final class RelayListener {
         return direction;
     }
 
+    int port() {
+        return listen.getPort();
+    }
+
     /** Lets new connections in, or makes them time out. Changes nothing if it is so already. */
     void admit(boolean open) throws IOException {
         if (open && !plugs.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.List;
 /** A connection that one node opened to another: two sockets and the two flows between them. */
 final class RelayedConnection {
     private final Relays relays;
+    private final int port;
     private final End client;
     private final End server;
     private final Flow request;
@@ -19,13 +20,14 @@ final class RelayedConnection {
             throws IOException {
         SocketChannel upstream = SocketChannel.open();
         upstream.configureBlocking(false);
-        RelayedConnection connection = new RelayedConnection(relays, opened, new End(accepted), new End(upstream));
+        RelayedConnection connection = new RelayedConnection(relays, opened, real.getPort(), new End(accepted), new End(upstream));
         connection.connect(upstream, real);
         return connection;
     }
 
-    private RelayedConnection(Relays relays, Direction opened, End client, End server) {
+    private RelayedConnection(Relays relays, Direction opened, int port, End client, End server) {
         this.relays = relays;
+        this.port = port;
         this.client = client;
         this.server = server;
         this.request = new Flow(relays, this, opened, client, server);
@@ -44,6 +46,10 @@ final class RelayedConnection {
         } catch (IOException refused) {
             serverGone();
         }
+    }
+
+    int port() {
+        return port;
     }
 
     List<Flow> flows() {
@@ -73,7 +79,7 @@ final class RelayedConnection {
      * sending into nothing.
      */
     void targetDied(Flow flow) {
-        if (relays.faults().isCut(flow.direction().opposite())) {
+        if (relays.faults().isCut(flow.direction().opposite(), port)) {
             flow.lose();
         } else {
             reset();
@@ -97,7 +103,7 @@ final class RelayedConnection {
     /** Nothing listens there: the client is told by a reset, unless the way back to it is cut. */
     private void serverGone() {
         server.close();
-        if (relays.faults().isCut(response.direction())) {
+        if (relays.faults().isCut(response.direction(), port)) {
             request.lose();
             response.lose();
         } else {

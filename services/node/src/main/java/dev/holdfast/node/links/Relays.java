@@ -7,14 +7,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** All links between the nodes of one cluster: a listener per ordered pair and port, and what passes through them. */
 final class Relays {
+    /** Every port that is relayed. */
+    static final List<Integer> PORTS = Stream.concat(Ports.ALL.stream(), Stream.of(Ports.GUARD)).toList();
+
     private final RelayLoop loop;
+    private final DatagramRelays datagrams;
     private final Faults faults = new Faults();
     private final List<Direction> directions = new ArrayList<>();
     private final List<RelayListener> listeners = new ArrayList<>();
@@ -23,6 +29,7 @@ final class Relays {
     /** Listens everywhere. @throws IOException naming the address if one is in use */
     Relays(ClusterConfig cluster, RelayLoop loop) throws IOException {
         this.loop = loop;
+        this.datagrams = new DatagramRelays(loop, faults);
         extend(cluster);
     }
 
@@ -39,6 +46,7 @@ final class Relays {
                 for (int port : Ports.ALL) {
                     listeners.add(listener(cluster.net(), direction, port, plugSource));
                 }
+                datagrams.listen(cluster.net(), direction);
                 directions.add(direction);
             }
         }
@@ -77,31 +85,37 @@ final class Relays {
         connections.remove(connection);
     }
 
-    void cut(Direction direction) {
-        faults.cut(direction);
-        connections.stream().flatMap(connection -> connection.flows().stream())
+    void cut(Direction direction, List<Integer> ports) {
+        faults.cut(direction, ports);
+        connections.stream().filter(connection -> ports.contains(connection.port()))
+                .flatMap(connection -> connection.flows().stream())
                 .filter(flow -> flow.direction().equals(direction))
                 .forEach(Flow::cut);
         admit(direction);
         admit(direction.opposite());
     }
 
+    /** Ends every cut of a direction, and its delay. */
     void heal(Direction direction) {
-        faults.heal(direction);
+        faults.delay(direction, Duration.ZERO);
+        heal(direction, PORTS);
+    }
+
+    void heal(Direction direction, List<Integer> ports) {
+        faults.heal(direction, ports);
         admit(direction);
         admit(direction.opposite());
-        if (faults.canConnect(direction)) {
-            List.copyOf(connections).stream()
-                    .filter(connection -> connection.flows().stream().anyMatch(flow -> flow.direction().equals(direction)))
-                    .forEach(RelayedConnection::resetIfLost);
-        }
+        List.copyOf(connections).stream()
+                .filter(connection -> faults.canConnect(direction, connection.port()))
+                .filter(connection -> connection.flows().stream().anyMatch(flow -> flow.direction().equals(direction)))
+                .forEach(RelayedConnection::resetIfLost);
     }
 
     private void admit(Direction direction) {
         try {
             for (RelayListener listener : listeners) {
                 if (listener.direction().equals(direction)) {
-                    listener.admit(faults.canConnect(direction));
+                    listener.admit(faults.canConnect(direction, listener.port()));
                 }
             }
         } catch (IOException failed) {

@@ -15,6 +15,7 @@
  * <li>What was swallowed is never retransmitted, unlike real TCP after a short outage. So a connection that lost
  *     anything stays silent until both directions work and is then reset: no stream with a hole is ever delivered. One
  *     that was idle during the cut lives on.</li>
+ * <li>The guards' datagrams obey the same cuts and delays. A cut can be limited to one class of ports.</li>
  * <li>Differences from a real network that remain: where nothing listens a client is accepted and then reset, instead
  *     of refused; a delay holds bytes up, not handshakes.</li>
  * </ul>

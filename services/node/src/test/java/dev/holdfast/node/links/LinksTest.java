@@ -10,9 +10,12 @@ import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.links.LinkStatus;
 import dev.holdfast.cluster.links.LinksClient;
+import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.node.init.FreeNet;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -41,6 +44,8 @@ class LinksTest {
     private Links links;
     private LinksClient client;
     private ServerSocket b;
+    private DatagramSocket guardA;
+    private DatagramSocket guardB;
 
     @BeforeEach
     void openLinks() throws IOException {
@@ -52,10 +57,14 @@ class LinksTest {
         client = new LinksClient(folder);
         b = new ServerSocket();
         b.bind(new InetSocketAddress(net.real(2), Ports.BROKER));
+        guardA = new DatagramSocket(new InetSocketAddress(net.real(1), Ports.GUARD));
+        guardB = new DatagramSocket(new InetSocketAddress(net.real(2), Ports.GUARD));
     }
 
     @AfterEach
     void closeLinks() throws IOException {
+        guardA.close();
+        guardB.close();
         b.close();
         links.close();
     }
@@ -259,6 +268,82 @@ class LinksTest {
     void anUnknownNodeIsRefusedByName() {
         assertThatThrownBy(() -> client.silence("x")).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("node = 'x': must be one of [a, b, c]");
+    }
+
+    @Test
+    void theAnswerToADatagramPassesTheOppositeDirection() throws IOException {
+        askB(1);
+        DatagramPacket ask = receive(guardB, PATIENCE_MS);
+        guardB.send(ask);
+        assertThat(receive(guardA, PATIENCE_MS).getData()).containsExactly(1);
+
+        client.cut("b", "a");
+        askB(2);
+        guardB.send(receive(guardB, PATIENCE_MS));
+        assertSilent(guardA);
+    }
+
+    @Test
+    void aSilencedNodeNeitherGetsNorSendsDatagrams() throws IOException {
+        client.silence("b");
+        askB(1);
+        guardB.send(new DatagramPacket(new byte[1], 1, new InetSocketAddress(net.relay(2, 1), Ports.GUARD)));
+        assertSilent(guardA);
+        assertSilent(guardB);
+
+        client.healAll();
+        askB(2);
+        assertThat(receive(guardB, PATIENCE_MS).getData()).containsExactly(2);
+    }
+
+    @Test
+    void aDelayHoldsDatagramsBack() throws IOException {
+        client.delay("a", "b", Duration.ofSeconds(60));
+        askB(1);
+        assertSilent(guardB);
+
+        client.delay("a", "b", Duration.ofMillis(20));
+        askB(2);
+        assertThat(receive(guardB, PATIENCE_MS).getData()).containsExactly(2);
+    }
+
+    @Test
+    void aCutOfOneClassOfPortsLeavesTheOthers() throws IOException {
+        client.cut("a", "b", Traffic.KAFKA);
+        assertConnectTimesOut();
+        askB(1);
+        assertThat(receive(guardB, PATIENCE_MS).getData()).containsExactly(1);
+        assertThat(client.status()).contains(new LinkStatus("a", "b", true, Duration.ZERO));
+
+        client.cut("a", "b", Traffic.GUARD);
+        client.heal("a", "b", Traffic.KAFKA);
+        try (Pair pair = connect()) {
+            client.cut("a", "b", Traffic.REPLICATION);
+            pair.fromA.getOutputStream().write(1);
+            assertThat(pair.atB.getInputStream().read()).isEqualTo(1);
+        }
+        askB(2);
+        assertSilent(guardB);
+
+        client.heal("a", "b");
+        askB(3);
+        assertThat(receive(guardB, PATIENCE_MS).getData()).containsExactly(3);
+        assertThat(client.status()).noneMatch(LinkStatus::cut);
+    }
+
+    private void askB(int value) throws IOException {
+        guardA.send(new DatagramPacket(new byte[] {(byte) value}, 1, new InetSocketAddress(net.relay(1, 2), Ports.GUARD)));
+    }
+
+    private static DatagramPacket receive(DatagramSocket socket, int withinMillis) throws IOException {
+        DatagramPacket packet = new DatagramPacket(new byte[1], 1);
+        socket.setSoTimeout(withinMillis);
+        socket.receive(packet);
+        return packet;
+    }
+
+    private static void assertSilent(DatagramSocket socket) {
+        assertThatThrownBy(() -> receive(socket, SILENCE_MS)).isInstanceOf(SocketTimeoutException.class);
     }
 
     private Pair connect() throws IOException {
