@@ -3,6 +3,11 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.links.LinksClient;
+import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.event.NodeEvent.PromisesEnded;
+import dev.holdfast.core.message.OperatorCommand.ConfirmOff;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -50,21 +55,46 @@ class FrozenAndCutIT {
     }
 
     @Test
-    void aNodeProcessFrozenUntilItIsFencedLosesItsGuestToAnotherNodeAndComesBack() {
+    void aGuestOutlivesItsNodesProcessAndItsKafkaButNotThePromises() {
+        Outages outages = new Outages(cluster);
+        outages.awaitPromises();
         String owner = cluster.owner();
         long before = cluster.epoch();
-        NodeProcess frozen = cluster.processes().node(owner).process(Role.NODE);
-        cluster.signal(frozen, "STOP");
+        List<NodeProcess> guest = cluster.guestProcesses(owner);
+        Incarnation incarnation = cluster.state().orElseThrow().node(owner).incarnation();
 
-        cluster.await("the guard has killed the guest of " + owner, GUARD,
-                () -> cluster.guestProcesses(owner).isEmpty());
-        cluster.awaitLiveness(owner, Liveness.FENCED);
+        cluster.signal(cluster.processes().node(owner).process(Role.NODE), "KILL");
+        cluster.awaitLiveness(owner, Liveness.SUSPECT);
+        cluster.awaitLive(owner);
+        assertThat(cluster.state().orElseThrow().node(owner).incarnation()).isEqualTo(incarnation);
+
+        outages.cutOff(owner, Traffic.KAFKA);
+        outages.awaitOnPromises(owner, Timing.FAST.silenceUntilFenced().plusSeconds(1));
+        assertThat(cluster.guestProcesses(owner)).isEqualTo(guest);
+        assertThat(cluster.ask(new ConfirmOff(owner)).text()).contains("is not off");
+
+        // It is heard no more, but hears all.
+        outages.others(owner).forEach(other -> outages.cut(owner, other, Traffic.GUARD));
         cluster.awaitAnsweringElsewhere(owner);
-        if (cluster.processes().processes().contains(frozen)) {
-            cluster.signal(frozen, "CONT");
-        }
+        cluster.healLinks();
 
         settled(before);
+    }
+
+    @Test
+    void aNodeThatLosesOnlyKafkaIsFencedWhenItsPromisesHaveEnded() {
+        Outages outages = new Outages(cluster);
+        outages.awaitPromises();
+        String owner = cluster.owner();
+        long before = cluster.epoch();
+
+        outages.cutOff(owner, Traffic.KAFKA);
+        outages.awaitOnPromises(owner, PromiseRules.WITHOUT_HEARTBEATS);
+        cluster.awaitAnsweringElsewhere(owner);
+        cluster.healLinks();
+
+        settled(before);
+        assertThat(cluster.events(PromisesEnded.class).getLast().node()).isEqualTo(owner);
     }
 
     /** ContainersIT does so with the kernel's networks. */

@@ -67,7 +67,7 @@ class MajorityLostIT {
     }
 
     @Test
-    void aStallOfTheLogOnAllNodesStopsEverythingAndEverythingComesBackWithoutHandsAndWithoutLoss() throws Exception {
+    void aCutOfAllPathsStopsEverythingAndEverythingComesBackWithoutHandsAndWithoutLoss() throws Exception {
         String owner = cluster.owner();
         long before = cluster.epoch();
         cluster.beginLoad();

@@ -1,5 +1,9 @@
 package dev.holdfast.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.Gap;
@@ -20,7 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A program and a mirrored machine under load, which must not notice what is done to Holdfast.
@@ -118,12 +121,15 @@ final class Untouched implements AutoCloseable {
 
     void awaitMirror() {
         if (machine != null) {
-            cluster.await("the machine answers, and its mirror is in sync", PATIENCE, () -> cluster.state()
-                    .map(state -> state.guests().get(MACHINE))
-                    .filter(guest -> guest.completeMirror().isPresent()
-                            && guest.phase() instanceof GuestPhase.Running running
-                            && running.answering())
-                    .isPresent());
+            cluster.await(
+                    "the machine answers, and its mirror is in sync",
+                    PATIENCE,
+                    () -> cluster.state()
+                            .map(state -> state.guests().get(MACHINE))
+                            .filter(guest -> guest.completeMirror().isPresent()
+                                    && guest.phase() instanceof GuestPhase.Running running
+                                    && running.answering())
+                            .isPresent());
         }
     }
 

@@ -140,7 +140,7 @@ class HoldfastTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "up --nodes 4           | nodes = '[a, b, c, d]': must list 3, 5 or 7",
-        "up --profile hasty     | profile = 'hasty': must be fast, default or careful",
+        "up --profile hasty     | profile = 'hasty': must be rapid, fast, default or careful",
         "up --heap lots         | --heap 'lots'",
         "up --name Large_One    | name = 'Large_One'",
     })
@@ -166,7 +166,7 @@ class HoldfastTest {
         Files.writeString(file, Files.readString(file).replace("profile: default", "profile: hasty"));
 
         assertThat(run("status")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("cluster.yaml: profile = 'hasty': must be fast, default or careful");
+        assertThat(err.toString()).contains("cluster.yaml: profile = 'hasty': must be rapid, fast, default or careful");
     }
 
     @Test

@@ -49,6 +49,7 @@ final class Machine implements AutoCloseable {
     private final List<GuardClient> clients = new ArrayList<>();
 
     private final List<String> within;
+    private String name = "a";
 
     Machine() throws IOException {
         this(List.of());
@@ -60,6 +61,11 @@ final class Machine implements AutoCloseable {
         folder = Files.createTempDirectory("guard-test-");
         Files.createDirectory(run());
         Files.createDirectory(logs());
+    }
+
+    Machine named(String node) {
+        name = node;
+        return this;
     }
 
     Path run() {
@@ -124,7 +130,7 @@ final class Machine implements AutoCloseable {
                 javaHome(),
                 classPath(),
                 GuardMain.class,
-                List.of("--name", "a", "--machine", machineId, "--run", run().toString()));
+                List.of("--name", name, "--machine", machineId, "--run", run().toString()));
     }
 
     List<String> servicesCommand(String... more) {
@@ -245,8 +251,8 @@ final class Machine implements AutoCloseable {
     @Override
     public void close() throws IOException {
         clients.forEach(GuardClient::close);
-        for (String name : List.of("supervisor", "guard", "node")) {
-            recorded(name).ifPresent(ProcessIdentity::kill);
+        for (String process : List.of("supervisor", "guard", "node")) {
+            recorded(process).ifPresent(ProcessIdentity::kill);
         }
         started.forEach(Process::destroyForcibly);
         long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -58,7 +58,7 @@ final class FailoverCommand extends Verb {
     private List<String> pulls;
 
     @Option(names = "--profile", paramLabel = "PROFILE", split = ",", defaultValue = "fast,default",
-            description = "Timing profiles: quick, fast, default, careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profiles: quick, rapid, fast, default, careful. Default: ${DEFAULT-VALUE}")
     private List<String> profiles;
 
     @Option(names = "--how", paramLabel = "HOW", split = ",", defaultValue = "kill",
@@ -191,7 +191,7 @@ final class FailoverCommand extends Verb {
     private void check() {
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
         profiles.forEach(profile -> require(ClusterConfig.PROFILES.contains(profile) || profile.equals(Timing.QUICK.profile()),
-                "--profile '" + profile + "': must be quick, fast, default or careful"));
+                "--profile '" + profile + "': must be quick, rapid, fast, default or careful"));
         require(rehearsals >= 0 && rehearsals <= 10, "--rehearsals " + rehearsals + ": must be 0 to 10");
         pulls.forEach(pull -> require(List.of("owner", "worst", "a", "b", "c").contains(pull),
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c"));

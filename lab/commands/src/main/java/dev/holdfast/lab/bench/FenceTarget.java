@@ -10,6 +10,8 @@ final class FenceTarget {
     private static final double ORDINARY_MS = 4_700;
     private static final double WORST_MS = 7_000;
     private static final double QUICK_WITHOUT_DEVICE_MS = 9_000;
+    private static final double RAPID_STARTED_MS = 4_500;
+    private static final double RAPID_WORST_STARTED_MS = 6_000;
     /** From the fence until the guest's process runs. Its own start comes on top. */
     private static final double UNTIL_STARTED_MS = 1_000;
 
@@ -17,6 +19,13 @@ final class FenceTarget {
 
     /** How the runs stand to it, in a sentence; empty for a scenario without one. */
     static Optional<String> verdict(Scenario scenario, List<Measured> all) {
+        if (scenario.profile().equals("rapid") && !scenario.cutsPower()) {
+            Series started = series(all, run -> run.number("startedMs"));
+            double target = scenario.pull().equals("worst") ? RAPID_WORST_STARTED_MS : RAPID_STARTED_MS;
+            return started.median().stream()
+                    .mapToObj(median -> "started " + Target.compare("median", median, target))
+                    .findFirst();
+        }
         boolean isOrdinary = scenario.cutsPower() && !scenario.pull().equals("worst");
         List<Measured> runs = all.stream()
                 .filter(run -> !(isOrdinary && "true".equals(run.text(Measured.LEADING))))

@@ -51,7 +51,7 @@ final class PausesCommand extends Verb {
             names = "--profile",
             paramLabel = "PROFILE",
             defaultValue = "default",
-            description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profile: rapid, fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(
@@ -76,7 +76,7 @@ final class PausesCommand extends Verb {
             return ExitCode.OK;
         }
         if (!ClusterConfig.PROFILES.contains(profile)) {
-            throw Failure.badInput("--profile '" + profile + "': must be fast, default or careful");
+            throw Failure.badInput("--profile '" + profile + "': must be rapid, fast, default or careful");
         }
         if (!Bmcs.areInstalled()) {
             throw Failure.badInput("'bench pauses' " + Bmcs.INSTALL);

@@ -56,7 +56,7 @@ final class SoakCommand extends Verb {
     private Duration length;
 
     @Option(names = "--profile", paramLabel = "PROFILE", defaultValue = "default",
-            description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profile: rapid, fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(names = "--resume", paramLabel = "FILE", defaultValue = "soak.jsonl",
@@ -73,7 +73,7 @@ final class SoakCommand extends Verb {
             return ExitCode.OK;
         }
         if (!ClusterConfig.PROFILES.contains(profile)) {
-            throw Failure.badInput("--profile '" + profile + "': must be fast, default or careful");
+            throw Failure.badInput("--profile '" + profile + "': must be rapid, fast, default or careful");
         }
         BenchFile results = BenchFile.open(file);
         Narrator narrator = new Narrator(screen());

@@ -86,7 +86,7 @@ public final class DemoCommand extends Verb implements TopCommand {
             names = "--profile",
             paramLabel = "PROFILE",
             defaultValue = "default",
-            description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing: rapid, fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(
@@ -187,7 +187,7 @@ public final class DemoCommand extends Verb implements TopCommand {
     }
 
     private DemoSettings settings() {
-        require(ClusterConfig.PROFILES.contains(profile), "--profile '" + profile + "': must be fast, default or careful");
+        require(ClusterConfig.PROFILES.contains(profile), "--profile '" + profile + "': must be rapid, fast, default or careful");
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
         DemoSettings.checkInterval(interval);
         require(limit == null || limit.isPositive(), "--limit: must be greater than 0, for example 30s");

@@ -12,7 +12,7 @@ import java.util.Optional;
  * What a rehearsal does.
  *
  * @param pull whose plug
- * @param profile timing profile of the cluster: fast, default or careful
+ * @param profile timing profile of the cluster: rapid, fast, default or careful
  * @param interval from snapshot to snapshot of the guest's volume
  * @param storage how the nodes keep the guest's volume: directories or ZFS
  * @param secure whether the cluster is made with access control

@@ -44,7 +44,7 @@ final class SettingsSet extends ChangingVerb {
             description = "beat, lease, wd, feed and margin as durations, rho as a fraction.")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: fast, default, careful or quick.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: rapid, fast, default, careful or quick.")
     private String profile;
 
     @Option(names = "--check", description = "Only show what would change.")

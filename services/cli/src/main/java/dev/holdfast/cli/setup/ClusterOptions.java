@@ -9,7 +9,7 @@ final class ClusterOptions {
             names = "--profile",
             paramLabel = "PROFILE",
             defaultValue = "default",
-            description = "Timing: fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing: rapid, fast, default or careful. Default: ${DEFAULT-VALUE}")
     String profile;
 
     @Option(

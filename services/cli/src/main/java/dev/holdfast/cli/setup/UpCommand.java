@@ -47,7 +47,7 @@ public final class UpCommand extends Verb implements TopCommand {
     @Option(
             names = "--profile",
             paramLabel = "PROFILE",
-            description = "Timing of a new cluster: fast, default or careful. Default: default")
+            description = "Timing of a new cluster: rapid, fast, default or careful. Default: default")
     private String profile;
 
     @Option(

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param voters      names in order; the position counted from 1 is the node's id. 3, 5 or 7, fixed at init. Each has a
  *                    broker
  * @param nonVoters   nodes that were added since, without a broker
- * @param profile     timing profile: fast, default or careful
+ * @param profile     timing profile: rapid, fast, default or careful
  * @param registryUrl schema registry to use; empty means the embedded default without a registry process
  * @param dataset     ZFS dataset under which each node keeps its guests' volumes, with {@link #NODE} for the node's name;
  *                    empty means plain directories in the node's folder
@@ -33,7 +33,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     /** Stands for the node's name in the dataset. */
     public static final String NODE = "{node}";
     /** Names of the timing profiles. */
-    public static final Set<String> PROFILES = Set.of("fast", "default", "careful");
+    public static final Set<String> PROFILES = Set.of("rapid", "fast", "default", "careful");
     /** Host names of nodes end in this; a node JVM resolves them from its own hosts file. */
     public static final String DOMAIN = ".holdfast";
 
@@ -58,7 +58,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         requireUsable("nodes", voters);
         requireNonVoters(reach, voters, nonVoters);
         InvalidConfig.require(profile != null && PROFILES.contains(profile), "profile", profile,
-                "must be fast, default or careful" + ("quick".equals(profile) ? QUICK_COMES_LATER : ""));
+                "must be rapid, fast, default or careful" + ("quick".equals(profile) ? QUICK_COMES_LATER : ""));
         InvalidConfig.require(registryUrl != null, "registryUrl", null, "must be an http or https URL, or left out");
         registryUrl.ifPresent(ClusterConfig::requireHttp);
         InvalidConfig.require(dataset != null, "dataset", null, "must name a ZFS dataset, or be left out");

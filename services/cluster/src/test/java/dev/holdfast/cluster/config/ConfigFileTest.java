@@ -150,7 +150,7 @@ class ConfigFileTest {
             "node: b | node: x | node = 'x': must be one of [a, b, c]",
             "node: b | nood: b | nood is not a known field. Did you mean node?",
             "name: demo | name: De mo | name = 'De mo': must start with a small letter",
-            "profile: fast | profile: quick | profile = 'quick': must be fast, default or careful",
+            "profile: fast | profile: quick | profile = 'quick': must be rapid, fast, default or careful",
             "nodes: [a, b, c] | nodes: [a, b] | nodes = '[a, b]': must list 3, 5 or 7",
             "nodes: [a, b, c] | nodes: [a, b, b] | nodes = '[a, b, b]': must not repeat",
             "nodes: [a, b, c] | nodes: a | nodes = 'a': must list 3, 5 or 7",
@@ -184,7 +184,7 @@ class ConfigFileTest {
     @Test
     void aMissingFieldIsNamed() {
         assertThatThrownBy(() -> read(GOOD.replace("profile: fast\n", "")))
-                .hasMessageContaining("profile is missing: must be fast, default or careful");
+                .hasMessageContaining("profile is missing: must be rapid, fast, default or careful");
     }
 
     @Test

@@ -8,6 +8,14 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.ResourceLimits;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PeerPaths;
+import dev.holdfast.core.promise.PromiseTimes;
+import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
@@ -21,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,7 +78,14 @@ class FramesTest {
                 new Request.TestDevice(INCARNATION, true),
                 new Request.EndGuests(INCARNATION, "stopped"),
                 new Request.HoldRoles(new NodeRoles(false, true, false, true)),
-                new Request.GuestsEnded(INCARNATION));
+                new Request.GuestsEnded(INCARNATION),
+                new Request.BeforeHeartbeat(INCARNATION, new HeartbeatNotice(7, 5, SECOND, PromiseTimes.of(Timing.FAST))),
+                new Request.Resume(),
+                new Request.SetPeers(new PeerList(
+                        "id", 19088, "10.0.0.1", List.of("10.1.0.1/24"), Map.of("b", "10.0.0.2"), List.of("a", "b"), Set.of("b"))),
+                new Request.KnowPeer("b", new GuardContact("key", List.of("10.1.0.2"))),
+                new Request.PauseAsks(INCARNATION),
+                new Request.AskPromises());
     }
 
     static List<Reply> replies() {
@@ -102,7 +118,14 @@ class FramesTest {
                 new Reply.Running(Map.of(), new NodeRoles(true, false, true, false)),
                 new Reply.PresentChanged(PRESENT),
                 new Reply.PresentChanged(null),
-                new Reply.GuestsToEnd(INCARNATION, "stopped"));
+                new Reply.GuestsToEnd(INCARNATION, "stopped"),
+                new Reply.Resumed(PRESENT, 7),
+                new Reply.Promises(new PromiseStatus(
+                        new GuardReport(
+                                Map.of("b", new HeardGuard(true, Duration.ZERO, ServicesState.RUNNING, null, null),
+                                        "c", new HeardGuard(false, SECOND, ServicesState.RESTARTING, INCARNATION, SECOND)),
+                                true, Map.of("b", new PeerPaths(1, List.of("10.1.0.2"))), new GuardContact("key", List.of())),
+                        SECOND, Duration.ZERO, true)));
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ public final class ClusterInit {
      *
      * @param name        for people
      * @param nodes       3, 5 or 7 names
-     * @param profile     fast, default or careful
+     * @param profile     rapid, fast, default or careful
      * @param registryUrl schema registry, or empty for the embedded default
      * @param dataset     ZFS dataset of the volumes, or empty for directories
      * @param secure      whether with access control

@@ -17,9 +17,11 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.BeatsFile;
 import dev.holdfast.heartbeat.KnownBeats;
+import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.node.disk.JoinAnew;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
@@ -104,6 +106,34 @@ class LifeTest {
 
         assertThat(life.incarnation()).hasToString(next);
         assertThat(node.filed()).contains(life.incarnation());
+    }
+
+    @Test
+    void anIncarnationThatTheGuardStillHoldsIsResumedWithItsNumbersAndItsGuests() throws Exception {
+        node.guard.waiting =
+                new Reply.Resumed(new PresentIncarnation(FIRST, SystemClock.INSTANCE.read(), Map.of()), 40);
+        node.guard.statuses.add(MemoryGuard.status(GuardStatus.State.ARMED, 1));
+        node.guard.running = Map.of("db", 7L);
+
+        life.begin();
+
+        Heartbeat first = node.log.await(Heartbeat.class, any -> true);
+        assertThat(List.of(first.incarnation(), first.seq(), first.running()))
+                .containsExactly(FIRST, 41L, Map.of("db", 7L));
+        assertThat(node.guard.notices.take().seq()).isEqualTo(41);
+        assertThat(node.guard.calls).doesNotContain("begin");
+        assertThat(node.filed()).isEmpty();
+    }
+
+    @Test
+    void v7TheGuardIsToldWhoGetsNoPromises() throws Exception {
+        node.guard.promises = true;
+        life.begin();
+        assertThat(node.guard.peers.take().refused()).isEmpty();
+
+        life.refusePromises("b", true);
+
+        assertThat(node.guard.peers.take().refused()).containsExactly("b");
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  *
  * @param name for people
  * @param nodes 3, 5 or 7 names
- * @param profile timing profile: fast, default or careful
+ * @param profile timing profile: rapid, fast, default or careful
  * @param registryUrl schema registry; empty for none
  * @param dataset ZFS dataset of the volumes, with {@code {node}} for the node's name; empty for directories
  * @param secure whether with access control

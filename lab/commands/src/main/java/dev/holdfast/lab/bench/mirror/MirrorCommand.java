@@ -88,7 +88,7 @@ public final class MirrorCommand extends Verb {
             names = "--profile",
             paramLabel = "PROFILE",
             defaultValue = "default",
-            description = "Timing profile: fast, default or careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profile: rapid, fast, default or careful. Default: ${DEFAULT-VALUE}")
     private String profile;
 
     @Option(names = "--secure", description = "Turn on access control, so that the writes travel over TLS.")
@@ -107,7 +107,7 @@ public final class MirrorCommand extends Verb {
             throw Failure.badInput("--runs " + runs + ": must be 1 to 1000");
         }
         if (!ClusterConfig.PROFILES.contains(profile)) {
-            throw Failure.badInput("--profile '" + profile + "': must be fast, default or careful");
+            throw Failure.badInput("--profile '" + profile + "': must be rapid, fast, default or careful");
         }
         if (parts.contains(Part.MIGRATIONS) && !MigrationPauses.hasBridge()) {
             throw Failure.badInput("--only migrations needs a bridge. Run as root: infra/ci/vm-image --postgres; "

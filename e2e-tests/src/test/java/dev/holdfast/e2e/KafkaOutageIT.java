@@ -1,0 +1,148 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.core.event.NodeEvent.NodeLapsed;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.LocalCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+
+/** Guests outlive the log. {@code -Dseconds=600} is the long form. */
+@Tag("long")
+@TestInstance(Lifecycle.PER_CLASS)
+class KafkaOutageIT {
+    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("seconds", 25));
+    private static final Duration BETWEEN_RETURNS = Duration.ofSeconds(20);
+
+    private TestCluster cluster;
+    private Untouched guests;
+    private Outages outages;
+    private int lapses;
+
+    @BeforeAll
+    void start() {
+        cluster = TestCluster.secured("outage", Duration.ofSeconds(10));
+        guests = Untouched.on(cluster);
+        outages = new Outages(cluster);
+    }
+
+    @BeforeEach
+    void awaitProtection() {
+        guests.awaitProtected();
+        outages.awaitPromises();
+        lapses = cluster.events(NodeLapsed.class).size();
+    }
+
+    @AfterEach
+    void allIsWellWithoutAPerson() {
+        guests.awaitProtected();
+        cluster.await(
+                "status says that all is well",
+                Duration.ofMinutes(2),
+                () -> cluster.holdfast("status").text().contains("All is well"));
+        assertThat(cluster.events(NodeLapsed.class)).hasSize(lapses);
+        cluster.proveSafety();
+    }
+
+    @AfterAll
+    void stop() {
+        if (guests != null) {
+            guests.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void noBrokerAnswersAndTheyReturnOneAfterTheOther() {
+        String last = guests.machine().lastWriter().node();
+        guests.stayUntouched("an outage of all brokers", () -> {
+            stall(outages.nodes());
+            outages.heal(outages.others(last).getFirst(), outages.others(last).getLast());
+            Waiting.pause(BETWEEN_RETURNS);
+            cluster.healLinks();
+            cluster.awaitCalm();
+        });
+    }
+
+    @Test
+    void noBrokerAnswersWhileOneNodeIsDead() {
+        String owner = guests.machine().lastWriter().node();
+        String mirror = guests.machine().mirror().node();
+        String dead = outages.others(owner).stream()
+                .filter(node -> !node.equals(mirror))
+                .findFirst()
+                .orElseThrow();
+        if (cluster.owner().equals(dead)) {
+            cluster.moveTo(mirror);
+        }
+        guests.stayUntouched("an outage of the brokers with one node dead", () -> {
+            cluster.kill(dead);
+            cluster.awaitLiveness(dead, Liveness.FENCED);
+            stall(List.of(owner, mirror));
+            cluster.healLinks();
+            cluster.awaitLive(owner, mirror);
+        });
+        cluster.start(dead);
+    }
+
+    @Test
+    void allCertificatesAreRefused() throws IOException {
+        Path foreign = LocalCluster.create(
+                        cluster.folder().resolve("foreign"),
+                        Blueprint.of(3, "default").secured(true))
+                .folder()
+                .node("a")
+                .secrets()
+                .authority();
+        String own = Files.readString(authorityOf("a"));
+        String other = Files.readString(foreign);
+        guests.stayUntouched("refused certificates", () -> {
+            trust(other);
+            // Only a new connection shows its certificate.
+            outages.nodes().forEach(node -> outages.cutOff(node, Traffic.KAFKA));
+            outages.nodes().forEach(node -> outages.awaitOnPromises(node, Duration.ofSeconds(3)));
+            cluster.healLinks();
+            outages.nodes().forEach(node -> outages.awaitOnPromises(node, OUTAGE));
+            trust(own);
+            cluster.awaitCalm();
+        });
+    }
+
+    private void stall(List<String> living) {
+        living.forEach(node -> outages.cutOff(node, Traffic.KAFKA));
+        living.forEach(node -> outages.awaitOnPromises(node, OUTAGE));
+    }
+
+    private void trust(String authority) {
+        try {
+            for (String node : outages.nodes()) {
+                AtomicFile.replace(authorityOf(node), authority);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private Path authorityOf(String node) {
+        return cluster.processes().folder().node(node).secrets().authority();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.e2e;
+
+import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.guard.client.Answer;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.protocol.PromiseStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes Kafka or the guards' port away from nodes on this host, and asks their guards what they make of it. */
+record Outages(TestCluster cluster) {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    List<String> nodes() {
+        return cluster.machines().config().nodes();
+    }
+
+    List<String> others(String node) {
+        return nodes().stream().filter(other -> !other.equals(node)).toList();
+    }
+
+    /** One way only. */
+    void cut(String from, String to, Traffic traffic) {
+        try {
+            cluster.processes().links().cut(from, to, traffic);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    void cutOff(String node, Traffic traffic) {
+        for (String other : others(node)) {
+            cut(node, other, traffic);
+            cut(other, node, traffic);
+        }
+    }
+
+    void heal(String one, String other) {
+        try {
+            cluster.processes().links().heal(one, other);
+            cluster.processes().links().heal(other, one);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Waits until the guests of each node would outlive the log by the promises of any one other node. */
+    void awaitPromises() {
+        cluster.await(
+                "all guards promise each other",
+                PATIENCE,
+                () -> nodes().stream()
+                        .allMatch(node -> promises(node)
+                                .map(PromiseStatus::report)
+                                .filter(report -> report.covered()
+                                        && others(node).stream().allMatch(report::promises))
+                                .isPresent()));
+        // A promise is given once the heartbeat that names it is acknowledged.
+        cluster.awaitCalm();
+    }
+
+    /** Waits until no heartbeat of the node has been acknowledged for that long, and promises keep its guests. */
+    void awaitOnPromises(String node, Duration time) {
+        cluster.await(
+                node + " runs on promises for " + time.toSeconds() + " s",
+                time.plus(PATIENCE),
+                () -> promises(node)
+                        .filter(status ->
+                                status.onPromises() && status.unacknowledged().compareTo(time) > 0)
+                        .isPresent());
+    }
+
+    private Optional<PromiseStatus> promises(String node) {
+        Path run = cluster.processes().folder().node(node).run();
+        try (GuardClient guard = GuardClient.connect(run, "test", new GuardListener() {})) {
+            return guard.promises() instanceof Answer.Given<PromiseStatus>(PromiseStatus status)
+                    ? Optional.of(status)
+                    : Optional.empty();
+        } catch (IOException noGuard) {
+            return Optional.empty();
+        }
+    }
+}

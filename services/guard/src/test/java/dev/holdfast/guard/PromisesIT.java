@@ -1,0 +1,188 @@
+package dev.holdfast.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.guard.Refusal;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
+import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.protocol.PeerList;
+import dev.holdfast.guard.protocol.PresentIncarnation;
+import dev.holdfast.guard.protocol.PromiseStatus;
+import dev.holdfast.host.clock.SystemClock;
+import dev.holdfast.host.process.ProcessIdentity;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Real guards exchange promises on loopback. The test plays their services and the log. */
+@Tag("long")
+class PromisesIT {
+    private static final Timing TIMING = Timing.RAPID.withLease(Duration.ofSeconds(3));
+    private static final Incarnation INCARNATION = new Incarnation(1, 1);
+    private static final Map<String, String> ADDRESSES =
+            Map.of("a", "127.76.0.1", "b", "127.76.0.2", "c", "127.76.0.3");
+
+    private int port;
+    private Services a;
+    private Services b;
+
+    private final class Services {
+        private final String node;
+        private final Machine machine;
+        private GuardClient guard;
+        private long seq;
+        private long acked;
+
+        Services(String node) throws IOException {
+            this.node = node;
+            machine = new Machine().named(node);
+            machine.startGuard();
+            guard = machine.connect();
+            guard.begin(new PresentIncarnation(INCARNATION, SystemClock.INSTANCE.read(), Map.of()))
+                    .orThrow();
+            refuse();
+        }
+
+        void refuse(String... nodes) {
+            Map<String, String> others = new HashMap<>(ADDRESSES);
+            String own = others.remove(node);
+            guard.setPeers(new PeerList("cluster", port, own, List.of(), others, List.of("a", "b", "c"), Set.of(nodes)))
+                    .orThrow();
+        }
+
+        PromiseStatus announce() {
+            guard.checkIn(INCARNATION);
+            seq++;
+            return guard.beforeHeartbeat(
+                            INCARNATION, new HeartbeatNotice(seq, acked, TIMING.lease(), PromiseTimes.of(TIMING)))
+                    .orThrow();
+        }
+
+        /** A heartbeat that the log acknowledges, and the other node reads. */
+        GuardReport beat(Services reader) {
+            GuardReport report = announce().report();
+            acked = seq;
+            guard.arm(INCARNATION, machine.lease(TIMING.lease()), TIMING.wd()).orThrow();
+            if (report.contact() != null) {
+                reader.guard.knowPeer(node, report.contact()).orThrow();
+            }
+            return report;
+        }
+    }
+
+    @BeforeEach
+    void startTwoOfThree() throws IOException {
+        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getByName(ADDRESSES.get("a")))) {
+            port = free.getLocalPort();
+        }
+        a = new Services("a");
+        b = new Services("b");
+        a.machine.await(
+                "promises both ways", () -> Stream.of(a.beat(b), b.beat(a)).allMatch(GuardReport::covered));
+        a.guard.start(a.machine.order("db", INCARNATION, "exec sleep $MARK")).orThrow();
+        a.machine.awaitMarked(1);
+    }
+
+    @AfterEach
+    void cleanUp() throws IOException {
+        a.machine.close();
+        b.machine.close();
+    }
+
+    private void awaitWithoutLog() throws IOException {
+        GuardClient observer = a.machine.connect();
+        a.machine.await(
+                "twice the lease without the log",
+                () -> observer.promises()
+                                .orThrow()
+                                .unacknowledged()
+                                .compareTo(TIMING.lease().multipliedBy(2))
+                        > 0);
+    }
+
+    @Test
+    void aGuestOutlivesTheLogAndItsServicesWhichThenResume() throws IOException {
+        List<ProcessIdentity> guest = a.machine.marked();
+        a.guard.mayRun(INCARNATION, Map.of("db", 1L)).orThrow();
+        assertThat(a.machine.connect().resume().refusal()).contains(Refusal.ALREADY_ARMED);
+
+        a.guard.close();
+        awaitWithoutLog();
+
+        assertThat(b.announce().report().heard().get("a").services()).isEqualTo(ServicesState.RESTARTING);
+        a.guard = a.machine.connect();
+        assertThat(a.guard.resume().orThrow().lastSeq()).isEqualTo(a.seq);
+        assertThat(a.guard.running().orThrow().guests()).containsOnlyKeys("db");
+        a.machine.await("its services count as back", () -> {
+            a.beat(b);
+            return b.beat(a).heard().get("a").services() == ServicesState.RUNNING;
+        });
+        assertThat(a.machine.marked()).isEqualTo(guest);
+    }
+
+    @Test
+    void aRefusedNodeIsReleasedOnlyAfterItsGuestIsDeadAndCannotResume() throws IOException {
+        a.guard.close();
+        b.refuse("a");
+
+        b.machine.await("the release", () -> !b.beat(b).promises("a"));
+
+        assertThat(a.machine.marked()).isEmpty();
+        assertThat(a.machine.connect().resume().refusal()).contains(Refusal.NOT_ARMED);
+    }
+
+    @Test
+    void aNodeThatHoldsItsHeartbeatsBackLetsItsGuestGo() {
+        a.guard.pauseAsks(INCARNATION).orThrow();
+
+        b.machine.await("the release", () -> !b.beat(b).promises("a"));
+
+        assertThat(a.machine.marked()).isEmpty();
+    }
+
+    @Test
+    void aNewGuardKnowsUntilWhenAnotherNodeRanWithoutTheLog() throws IOException {
+        awaitWithoutLog();
+        Duration heard = b.announce().report().heard().get("a").clock();
+        Path file = b.machine.run().resolve("guard.heard");
+        String before = Files.readString(file);
+        b.machine.await("the next write", () -> !Files.readString(file).equals(before));
+
+        b.guard.guard().guard().kill();
+        b.machine.startGuardAgain();
+
+        b.machine.await("the new guard", () -> {
+            try {
+                HeardGuard known = b.machine
+                        .connect()
+                        .promises()
+                        .orThrow()
+                        .report()
+                        .heard()
+                        .get("a");
+                return !known.promised() && known.clock().compareTo(heard) >= 0;
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
+        a.machine.awaitNoneMarked();
+    }
+}
