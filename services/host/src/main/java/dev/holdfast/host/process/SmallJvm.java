@@ -19,11 +19,12 @@ public final class SmallJvm {
 
     private static final List<String> FLAGS = List.of(
             "-Xms4m",
-            "-Xmx24m",
+            // Only reserved. The most guests with the longest commands and environments need a third of it.
+            "-Xmx64m",
             "-Xss256k",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "-XX:ReservedCodeCacheSize=8m",
+            "-XX:ReservedCodeCacheSize=16m",
             "-XX:MaxMetaspaceSize=32m",
             "-XX:CICompilerCount=1",
             "-XX:-UsePerfData",
