@@ -35,8 +35,9 @@ class BusyControllerIT {
             List<Process> busy = new ArrayList<>();
             try {
                 while (busy.size() < BUSY_PROGRAMS) {
-                    // Linux may share the processors out by session.
-                    busy.add(new ProcessBuilder("setsid", "sh", "-c", "while :; do :; done").start());
+                    // With the priority of a node. Linux may share the processors out by session.
+                    String loop = "echo -10 >/proc/self/autogroup; while :; do :; done";
+                    busy.add(new ProcessBuilder("nice", "-n", "-10", "setsid", "sh", "-c", loop).start());
                 }
                 cluster.await("the move is put off", Duration.ofSeconds(90), () -> postponements(cluster) > before + 2);
                 assertThat(leaders.whoLeadsAll()).isEmpty();

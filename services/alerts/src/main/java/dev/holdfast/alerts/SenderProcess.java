@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.host.process.JavaProgram;
+import dev.holdfast.host.process.Priority;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
@@ -34,9 +35,8 @@ public final class SenderProcess implements Sender {
     public Outcome send(Channel channel, Alert alert, Duration within) throws InterruptedException {
         Process process;
         try {
-            process = new ProcessBuilder(command(channel, within.plus(ORPHAN_GRACE)))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            process = Priority.start(new ProcessBuilder(command(channel, within.plus(ORPHAN_GRACE)))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD));
         } catch (IOException cannot) {
             return Outcome.failed(channel, "cannot start the sender: " + cannot.getMessage());
         }

@@ -11,6 +11,7 @@ import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.cluster.release.UpgradeCheck;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ServiceManager;
 import dev.holdfast.node.alerts.VoterAlerts;
@@ -76,6 +77,7 @@ public final class NodeMain {
             System.err.println("usage: NodeMain FOLDER/NODE/node.yaml [SERVICE...]");
             System.exit(EXIT_CONFIG);
         }
+        Priority.raiseServices();
         Path file = Path.of(args[0]).toAbsolutePath();
         runOrEnd(() -> {
             NodeConfig config = ConfigFile.readNode(file);

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.CopyCheck;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.storage.volume.Failure;
@@ -78,6 +79,7 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void run() {
+        Priority.lowerThread();
         while (closed.getCount() > 0) {
             try {
                 await(LOOK);

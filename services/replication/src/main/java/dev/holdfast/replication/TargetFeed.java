@@ -2,6 +2,8 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.host.process.OrdinaryShare;
+import dev.holdfast.host.process.Priority;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,9 +85,10 @@ final class TargetFeed implements AutoCloseable {
     }
 
     private void run() {
+        OrdinaryShare share = Priority.lowerThread();
         try {
             for (Snapshot next = awaitNext(); next != null; next = awaitNext()) {
-                feed(next);
+                feed(next, share);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -105,12 +108,13 @@ final class TargetFeed implements AutoCloseable {
         return null;
     }
 
-    private void feed(Snapshot snapshot) {
+    private void feed(Snapshot snapshot, OrdinaryShare share) {
         Duration begun = clock.get();
         LongTransfer reported = new LongTransfer(guest, owner, target, snapshot, reports, clock);
         SnapshotSender.Sent outcome = sender.send(guest, snapshot, target, progress -> {
             underWay = OptionalLong.of(progress.bytes());
             reported.accept(progress);
+            share.rest();
         });
         underWay = OptionalLong.empty();
         switch (outcome) {

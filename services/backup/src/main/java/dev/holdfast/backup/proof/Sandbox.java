@@ -2,6 +2,7 @@ package dev.holdfast.backup.proof;
 
 import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessEntry;
 import dev.holdfast.host.process.ProcessTable;
 import java.io.File;
@@ -40,7 +41,7 @@ final class Sandbox implements AutoCloseable {
                 language,
                 Markers.PROOF,
                 command.workspace().marker()));
-        process = builder.start();
+        process = Priority.start(builder);
         reader = Thread.ofPlatform().daemon().name("proof-output").start(this::read);
     }
 

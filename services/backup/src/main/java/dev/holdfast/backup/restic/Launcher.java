@@ -8,6 +8,7 @@ import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ final class Launcher {
         CompletableFuture<Process> started = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("restic-parent").start(() -> {
             try {
-                Process process = builder.start();
+                Process process = Priority.start(builder);
                 started.complete(process);
                 process.onExit().join();
             } catch (IOException | RuntimeException failed) {

@@ -4,6 +4,7 @@ import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.host.process.Priority;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -85,6 +86,7 @@ public final class Attempt {
     }
 
     private void run(Work work) {
+        Priority.lowerThread();
         try {
             end(work.carryOut(assignment, next -> progress = next));
         } catch (IOException | InterruptedException | RuntimeException | LinkageError failed) {

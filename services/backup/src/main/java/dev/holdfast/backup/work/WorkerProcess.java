@@ -3,6 +3,7 @@ package dev.holdfast.backup.work;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.host.process.JavaProgram;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.SmallJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -57,9 +58,8 @@ public final class WorkerProcess {
             Supplier<Optional<String>> reasonToYield)
             throws IOException, InterruptedException {
         String line = WorkerJson.line(job);
-        WorkerProcess worker = new WorkerProcess(new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start());
+        WorkerProcess worker = new WorkerProcess(
+                Priority.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD)));
         try {
             Thread output = Thread.ofPlatform().daemon().name("backup-output").start(() -> worker.read(progress));
             worker.write(line);

@@ -1,5 +1,6 @@
 package dev.holdfast.fencing.agent;
 
+import dev.holdfast.host.process.Priority;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +81,7 @@ public record AgentRun(
             throw new InterruptedException();
         }
         long deadline = System.nanoTime() + limit.toNanos();
-        Process process = builder().start();
+        Process process = Priority.start(builder());
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         Thread reader;
         boolean inTime;

@@ -12,6 +12,7 @@ import dev.holdfast.host.process.MarkerSearch;
 import dev.holdfast.host.process.MemoryLock;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +91,7 @@ public final class GuardProcess {
                 new PromiseExchange(
                         settings.node(), settings.runFolder(), SystemClock.INSTANCE, arrival -> post(arrival, guard, loop), log::say));
         WarmUp.run(self, new MarkerSearch(settings.machine()), groups);
+        log.say("priority: " + Priority.raiseGuard(log::say));
         children.start();
         alarm.start();
         launcher.start();

@@ -8,6 +8,7 @@ import dev.holdfast.host.process.ChildWatch;
 import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ServiceManager;
 import java.io.File;
@@ -122,7 +123,7 @@ final class Launcher {
         launch.run().forks();
         Process process;
         try {
-            process = builder(launch.run().order(), group).start();
+            process = Priority.start(builder(launch.run().order(), group));
         } catch (IOException | IllegalArgumentException cannot) {
             children.launchFailed();
             launch.outcome().failed(Refusal.LAUNCH_FAILED, cannot.getMessage());

@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One line per transition. Written by a thread of its own and dropped when it does not keep up: a full or hanging
@@ -34,7 +35,8 @@ public final class Log {
     public void flush() {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FLUSH_WAIT_MILLIS);
         while (writer.isAlive() && !lines.isEmpty() && System.nanoTime() < end) {
-            Thread.onSpinWait();
+            // A real-time thread that spins keeps the writer waiting.
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
         out.flush();
     }

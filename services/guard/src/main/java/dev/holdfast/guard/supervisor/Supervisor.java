@@ -7,6 +7,7 @@ import dev.holdfast.host.process.ChildWatch;
 import dev.holdfast.host.process.ControlGroup;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ParentBound;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessEntry;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ProcessTable;
@@ -65,6 +66,7 @@ final class Supervisor {
     void run() throws IOException, InterruptedException {
         NativeCalls.becomeSubReaper();
         makeRoomForGuests();
+        Priority.raiseServices();
         children.start();
         Files.deleteIfExists(stoppingMarker());
         PidFile own = new PidFile(settings.runFolder(), "supervisor");

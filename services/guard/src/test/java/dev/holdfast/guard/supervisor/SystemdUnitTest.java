@@ -23,7 +23,7 @@ class SystemdUnitTest {
     /** systemd.exec(5): each of these gives the unit mounts of its own, or is inherited by guests and takes something away. */
     private static final Pattern TAKES_AWAY = Pattern.compile(
             "(Protect|Private|Restrict|ReadOnly|ReadWrite|Inaccessible|Temporary|Bind|Mount|Device|SystemCall|Lock|NoNew|Capability"
-                    + "|Root|Memory).*=.*");
+                    + "|Root|Memory(?!Min)).*=.*");
 
     @Test
     void nothingHidesTheMachineFromGuestsOrGuestsFromTheMachine() throws IOException {
@@ -40,6 +40,14 @@ class SystemdUnitTest {
     @Test
     void guestsGetCgroupsAndAsManyProcessesAsTheyNeed() throws IOException {
         assertThat(settings()).contains("Delegate=yes", "TasksMax=infinity", "KillMode=mixed");
+    }
+
+    @Test
+    void eachGroupAboveTheNodeProtectsItsMemory() throws IOException {
+        for (String file : List.of("holdfast@.service", "system-holdfast.slice", "system.slice.d/10-holdfast.conf")) {
+            assertThat(Files.readAllLines(UNIT.resolveSibling(file))).as(file).contains("MemoryMin=512M");
+        }
+        assertThat(settings()).noneMatch(line -> line.startsWith("Slice="));
     }
 
     @Test

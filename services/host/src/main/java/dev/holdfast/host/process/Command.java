@@ -98,7 +98,7 @@ public final class Command {
 
     /** @throws IOException if it cannot be started */
     public Result runInterruptibly() throws IOException, InterruptedException {
-        Process process = builder.start();
+        Process process = Priority.start(builder);
         try {
             process.getOutputStream().close();
             ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -20,6 +20,12 @@ public record ControlGroup(Path folder) {
     /** Where the processes of the node are, so that controllers may be enabled for the groups beside it. */
     private static final String LEAF = "holdfast.node";
 
+    /** Where the programs are that the node starts, other than guests. Together they weigh as much as one guest. */
+    private static final String PROGRAMS = "holdfast.programs";
+    /** Ten times that of a guest, and the most that the BFQ scheduler takes. */
+    private static final String WEIGHT = "1000";
+    /** For supervisor, guard and node. It counts only as far as each group above has as much: see infra/systemd. */
+    private static final String PROTECTED_MEMORY = Long.toString(512L << 20);
     private static final String PROCESSES = "cgroup.procs";
     private static final String KILL = "cgroup.kill";
 
@@ -30,14 +36,20 @@ public record ControlGroup(Path folder) {
      *     groups that it has not handed over (CGROUP_DELEGATION of systemd)
      */
     public static Optional<ControlGroup> ownRoom() {
+        return own().map(ControlGroup::folder)
+                .map(own -> own.endsWith(LEAF) || own.endsWith(PROGRAMS) ? own.getParent() : own)
+                .filter(room -> room.toString().endsWith(".service")
+                        || !Files.isDirectory(Path.of("/run/systemd/system")))
+                .filter(Files::isWritable)
+                .map(ControlGroup::new);
+    }
+
+    /** The group of the calling process; empty without cgroup v2. */
+    public static Optional<ControlGroup> own() {
         try {
             return find(
                             Files.readAllLines(Path.of("/proc/self/mountinfo")),
                             Files.readAllLines(Path.of("/proc/self/cgroup")))
-                    .map(own -> own.endsWith(LEAF) ? own.getParent() : own)
-                    .filter(room -> room.toString().endsWith(".service")
-                            || !Files.isDirectory(Path.of("/run/systemd/system")))
-                    .filter(Files::isWritable)
                     .map(ControlGroup::new);
         } catch (IOException withoutProc) {
             return Optional.empty();
@@ -77,8 +89,32 @@ public record ControlGroup(Path folder) {
         Path leaf = folder.resolve(LEAF);
         Files.createDirectories(leaf);
         new ControlGroup(leaf).set(PROCESSES, "0");
-        for (String controller : List.of("memory", "cpu")) {
+        for (String controller : List.of("memory", "cpu", "io")) {
             set("cgroup.subtree_control", "+" + controller);
+        }
+    }
+
+    /** Whether it holds supervisor, guard and node, and no guest. */
+    public boolean isNodeLeaf() {
+        return folder.endsWith(LEAF);
+    }
+
+    /**
+     * If this is the node's leaf, gives it processor, disk and memory before the groups beside it.
+     *
+     * @return the group for the programs that it starts; empty if nothing was changed
+     */
+    Optional<ControlGroup> favour() {
+        if (!isNodeLeaf()) {
+            return Optional.empty();
+        }
+        try {
+            ControlGroup programs = new ControlGroup(Files.createDirectories(folder.resolveSibling(PROGRAMS)));
+            List.of("cpu.weight", "io.weight", "io.bfq.weight").forEach(file -> set(file, WEIGHT));
+            set("memory.min", PROTECTED_MEMORY);
+            return Optional.of(programs);
+        } catch (IOException notAllowed) {
+            return Optional.empty();
         }
     }
 

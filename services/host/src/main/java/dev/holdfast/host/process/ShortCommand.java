@@ -60,7 +60,7 @@ public final class ShortCommand {
         Process process;
         try {
             builder.environment().putAll(secrets.environment(environment));
-            process = builder.start();
+            process = Priority.start(builder);
             process.getOutputStream().close();
         } catch (IOException notStarted) {
             return Optional.of(new Failure(Failure.NOT_FOUND, name + " cannot be run: " + notStarted.getMessage()));

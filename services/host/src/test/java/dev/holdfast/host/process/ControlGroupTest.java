@@ -2,9 +2,12 @@ package dev.holdfast.host.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Where cgroup v2 is, in the lines of /proc/self/mountinfo and /proc/self/cgroup of different machines. */
 class ControlGroupTest {
@@ -33,6 +36,23 @@ class ControlGroupTest {
 
         assertThat(ControlGroup.find(mounts, List.of("0::/docker/4711/x"))).contains(Path.of("/sys/fs/cgroup/x"));
         assertThat(ControlGroup.find(mounts, List.of("0::/elsewhere"))).isEmpty();
+    }
+
+    @Test
+    void onlyTheLeafOfTheNodeIsFavoured(@TempDir Path unit) throws IOException {
+        Path leaf = Files.createDirectory(unit.resolve("holdfast.node"));
+        for (String file : List.of("cpu.weight", "io.weight", "memory.min")) {
+            Files.createFile(unit.resolve(file));
+            Files.createFile(leaf.resolve(file));
+        }
+
+        assertThat(new ControlGroup(unit).favour()).isEmpty();
+        assertThat(new ControlGroup(leaf).favour()).contains(new ControlGroup(unit.resolve("holdfast.programs")));
+
+        assertThat(unit.resolve("cpu.weight")).isEmptyFile();
+        assertThat(leaf.resolve("cpu.weight")).hasContent("1000");
+        assertThat(leaf.resolve("io.weight")).hasContent("1000");
+        assertThat(leaf.resolve("memory.min")).hasContent("536870912");
     }
 
     @Test

@@ -41,6 +41,7 @@ final class InstalledEndpoint {
                     .filter(spec -> spec.allows(config.node()))
                     .toList();
             text = Installed.text(guests) + "guard\t\t\t" + GuardMemory.here(folder.run()) + "\n"
+                    + PriorityFacts.here(folder)
                     + (config.cluster().secure() ? Installed.keyReaders(guests, NativeCalls.effectiveUser()) : "");
             lookedAt = System.nanoTime();
         }

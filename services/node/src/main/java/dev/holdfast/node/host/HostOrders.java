@@ -5,6 +5,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.Priority;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,8 +134,8 @@ final class HostOrders {
         }
         command.redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
-                .start()
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+        Priority.start(command)
                 .onExit()
                 .thenAccept(ended -> end(
                         order,

@@ -71,6 +71,8 @@ public final class Examination {
         checks.addAll(InstalledChecks.of(reached.stream()
                 .filter(node -> node.installed().isPresent())
                 .collect(Collectors.toMap(ReachChecks.Reached::node, node -> node.installed().get())), config.reach() instanceof Net));
+        reached.forEach(node -> node.installed()
+                .ifPresent(text -> checks.addAll(PriorityChecks.of(node.node(), text, config.reach() instanceof Net))));
         long brokers = reached.stream().filter(ReachChecks.Reached::broker).count();
         if (brokers > 0 && config.reach() instanceof Net) {
             checks.add(links(new LinksClient(new ClusterFolder(data)).answers()));

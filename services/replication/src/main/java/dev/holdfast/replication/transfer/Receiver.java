@@ -1,6 +1,8 @@
 package dev.holdfast.replication.transfer;
 
 import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.host.process.OrdinaryShare;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.ReplicaFloors;
@@ -153,7 +155,12 @@ final class Receiver {
         long start = System.nanoTime();
         Thread ticker = Thread.ofVirtual().name("receive-ticker").start(this::tick);
         ReceiveOutcome outcome;
-        Chunks.In chunks = new Chunks.In(new WatchedInput(in, watch).asData(), bytes -> progress(hello, bytes));
+        // Only here, and not for a tunnel: a guest waits for the writes of its mirror.
+        OrdinaryShare share = Priority.lowerThread();
+        Chunks.In chunks = new Chunks.In(new WatchedInput(in, watch).asData(), bytes -> {
+            progress(hello, bytes);
+            share.rest();
+        });
         try {
             outcome = driver.receive(hello.volume(), chunks);
         } catch (RuntimeException unexpected) {

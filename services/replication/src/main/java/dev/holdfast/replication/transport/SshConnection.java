@@ -1,5 +1,6 @@
 package dev.holdfast.replication.transport;
 
+import dev.holdfast.host.process.Priority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +30,7 @@ final class SshConnection implements Connection {
         builder.environment().keySet().removeIf(name -> name.startsWith("SSH_") || name.equals("DISPLAY"));
         builder.environment().put("LC_ALL", "C");
         try {
-            return new SshConnection(route, builder.start());
+            return new SshConnection(route, Priority.start(builder));
         } catch (IOException e) {
             throw new IOException("ssh cannot be started (install openssh-client): " + e.getMessage(), e);
         }

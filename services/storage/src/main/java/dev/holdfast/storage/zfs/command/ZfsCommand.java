@@ -1,6 +1,7 @@
 package dev.holdfast.storage.zfs.command;
 
 import dev.holdfast.host.file.PipeCapacity;
+import dev.holdfast.host.process.Priority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class ZfsCommand implements Zfs {
         // Reasons are read out of what a command says, so it has to say it in one language.
         builder.environment().put("LC_ALL", "C");
         try {
-            return builder.start();
+            return Priority.start(builder);
         } catch (IOException e) {
             throw ZfsFailed.notRun(command, e);
         }
