@@ -113,6 +113,7 @@ public final class Liveness implements Stage {
             return;
         }
         accept(turn, node, beat);
+        keepPromisesOfRefused(turn, node, beat);
         turn.observe(state -> RoleObservation.beat(state, node, beat));
         Pools.judge(turn, beat);
         checkRunning(turn, beat);
@@ -151,6 +152,13 @@ public final class Liveness implements Stage {
         }
         if (node.isCurrent(beat.incarnation())) {
             turn.observe(state -> Observation.signOfLife(state, beat, offset));
+        }
+    }
+
+    /** Rule V4: a late beat of an incarnation that has ended releases nobody whom its refused successor has promised. */
+    private static void keepPromisesOfRefused(Turn turn, NodeState before, Heartbeat beat) {
+        if (before.guard() != null && before.refused() != null && before.refused().isNewerThan(beat.incarnation())) {
+            turn.observe(state -> state.withNode(state.node(beat.node()).withGuard(before.guard())));
         }
     }
 
