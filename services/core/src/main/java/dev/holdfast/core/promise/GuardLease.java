@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * @param logEnd when the lease by acknowledgements ends
  * @param length the lease that the newest heartbeat named
+ * @param lengthChanged whether that has changed since the last feeding
  * @param wd the watchdog time that the guard was fed with last
  * @param times what it asks for: never more than an acknowledged heartbeat named, nor more than the newest one names
  * @param named those of the newest heartbeat
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record GuardLease(
         Duration logEnd,
         Duration length,
+        boolean lengthChanged,
         Duration wd,
         PromiseTimes times,
         PromiseTimes named,
@@ -39,7 +41,7 @@ public record GuardLease(
     /** Before the first heartbeat of an incarnation. It is worth nothing until the guard is armed. */
     public static GuardLease first(HeartbeatNotice notice) {
         return new GuardLease(
-                Duration.ZERO, notice.lease(), Duration.ZERO, notice.times(), notice.times(), notice.seq(), Map.of());
+                Duration.ZERO, notice.lease(), false, Duration.ZERO, notice.times(), notice.times(), notice.seq(), Map.of());
     }
 
     /** How many of the other voters must promise, so that any K witnesses include one of them. */
@@ -52,15 +54,22 @@ public record GuardLease(
         PromiseTimes next = notice.times();
         long since = next.equals(named) ? namedSince : notice.seq();
         boolean counts = notice.ackedSeq() >= since || next.span().compareTo(times.span()) <= 0;
+        boolean changed = lengthChanged || !notice.lease().equals(length);
         return new GuardLease(
-                earlier(logEnd, now.plus(notice.lease())), notice.lease(), wd, counts ? next : times, next, since, promises);
+                earlier(logEnd, now.plus(notice.lease())), notice.lease(), changed, wd, counts ? next : times, next, since, promises);
     }
 
-    /** A feeding that was held up may name a lease that has been given up since. That one changes nothing. */
+    /**
+     * Whether a feeding may name a lease that has been given up since. That is one that is too long, or the first after a change: one
+     * thread feeds, so only that one can have been held up.
+     */
+    public boolean isOutdated(Duration left) {
+        return lengthChanged || left.compareTo(length) > 0;
+    }
+
+    /** An outdated feeding renews nothing. */
     public GuardLease fed(Duration left, Duration newWd, Duration now) {
-        return left.compareTo(length) > 0
-                ? this
-                : new GuardLease(now.plus(left), length, newWd, times, named, namedSince, promises);
+        return new GuardLease(isOutdated(left) ? logEnd : now.plus(left), length, false, newWd, times, named, namedSince, promises);
     }
 
     /** That voter has answered the ask with "yes". */
@@ -71,7 +80,7 @@ public record GuardLease(
         }
         Map<String, Ask> next = new HashMap<>(promises);
         next.put(voter, ask);
-        return new GuardLease(logEnd, length, wd, times, named, namedSince, next);
+        return new GuardLease(logEnd, length, lengthChanged, wd, times, named, namedSince, next);
     }
 
     public Ask ask(Incarnation incarnation, Duration now, Duration clock, ServicesState services) {

@@ -132,6 +132,11 @@ public final class PromiseExchange {
                 : new PromiseStatus(report, left, lease.unacknowledged(now), lease.isOnPromises(needed, now));
     }
 
+    /** See {@link GuardLease#isOutdated}. */
+    public boolean isOutdated(Duration left) {
+        return lease != null && lease.isOutdated(left);
+    }
+
     public void fed(Duration left, Duration wd, Duration now) {
         lease = lease.fed(left, wd, now);
     }

@@ -348,6 +348,10 @@ final class Guard {
         if (step instanceof Watch.Step.To && !dead) {
             step = new Watch.Step.Denied(Refusal.GUESTS_ALIVE, "processes of guests are not yet proven dead");
         }
+        if (step instanceof Watch.Step.To && presence.isHeldBy(peer, arm.incarnation()) && promises.isOutdated(left(arm.lease()))) {
+            promises.fed(left(arm.lease()), arm.wd(), now);
+            step = new Watch.Step.Denied(Refusal.LEASE_TOO_SHORT, "the lease has changed since this feeding");
+        }
         if (step instanceof Watch.Step.To) {
             armedFile.write(arm.incarnation());
             // After the disk, which may be slow: the timer of a device runs from here on.
