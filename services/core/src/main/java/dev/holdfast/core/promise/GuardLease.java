@@ -3,6 +3,7 @@ package dev.holdfast.core.promise;
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.plan.Disarming;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -114,7 +115,7 @@ public record GuardLease(
 
     /**
      * The watch with the deadline that this lease allows now (rule R5). It is never far off, because the guests' addresses end with it
-     * even if the guard stands still.
+     * even if the guard stands still. While disarmed it is nearer than any lease, because the supervisor may still go by it after arming.
      *
      * @return empty if the lease would not outlive the timer of the watchdog device, so that the deadline stays as it is
      */
@@ -123,7 +124,7 @@ public record GuardLease(
         if (hasDevice && now.plus(wd).compareTo(end) >= 0) {
             return Optional.empty();
         }
-        Duration deadline = earlier(end, now.plus(hasDevice ? wd : times.span()));
+        Duration deadline = earlier(end, now.plus(hasDevice || Disarming.isEndless(length) ? wd : times.span()));
         return Optional.of(new Watch.Armed(armed.incarnation(), wd, deadline, armed.checkedIn()));
     }
 
