@@ -2,6 +2,7 @@ package dev.holdfast.heartbeat;
 
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.promise.GuardContact;
 import dev.holdfast.guard.client.AgentGuard;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class GuardPeers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GuardPeers.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final int MOST_NETWORKS = 16;
 
     /** Where the guards are. */
     public interface Places {
@@ -48,7 +48,8 @@ public final class GuardPeers implements AutoCloseable {
     private volatile ClusterSettings settings;
     private PeerList told;
 
-    public GuardPeers(String node, ClusterSettings settings, AgentGuard guard, Places places, Supplier<MachineHost> host) {
+    public GuardPeers(
+            String node, ClusterSettings settings, AgentGuard guard, Places places, Supplier<MachineHost> host) {
         this.node = node;
         this.settings = settings;
         this.guard = guard;
@@ -103,30 +104,20 @@ public final class GuardPeers implements AutoCloseable {
     private PeerList peers() {
         ClusterSettings cluster = settings;
         Map<String, String> addresses = new HashMap<>();
-        cluster.nodes().forEach(each -> addresses.put(each, places.addressOf(each).orElse("")));
+        cluster.nodes()
+                .forEach(each -> addresses.put(each, places.addressOf(each).orElse("")));
         String own = Objects.requireNonNullElse(addresses.remove(node), "");
-        return new PeerList(cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), refused);
+        return new PeerList(
+                cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), refused);
     }
 
-    /** Nodes on loopback share their host, so its other networks are no paths between them. */
+    /** While the interfaces are not known, the guard keeps the paths that it has. */
     private List<String> networks(String own) {
         MachineHost found = host.get();
-        if (isLoopback(own)) {
-            return List.of();
-        }
-        if (found == null) {
+        if (found == null || found.interfaces().isEmpty()) {
             return told == null ? List.of() : told.networks();
         }
-        return found.interfaces().stream()
-                .flatMap(card -> card.addresses().stream())
-                .filter(network -> !isLoopback(network) && !network.contains(":") && !network.startsWith(own + "/"))
-                .sorted()
-                .limit(MOST_NETWORKS)
-                .toList();
-    }
-
-    private static boolean isLoopback(String address) {
-        return address.startsWith("127.");
+        return HostNetworks.beside(own, found.interfaces()).networks();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.holdfast.guard.promise;
 
-import dev.holdfast.core.node.Carrier;
-import dev.holdfast.core.node.HostInterface;
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.guard.protocol.PeerList;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,20 +18,9 @@ record NetworkPath(String local, String remote) {
         if (!address.isEmpty()) {
             paths.add(new NetworkPath(peers.address(), address));
         }
-        List<String> own = peers.networks().stream().map(NetworkPath::addressIn).toList();
-        for (String network : peers.networks()) {
-            HostInterface card = new HostInterface(List.of(), "", Carrier.UP, List.of(network));
-            // A private bridge, such as Docker's, has the same address on each host.
-            announced.stream()
-                    .filter(other -> card.reaches(other) && !own.contains(other))
-                    .filter(other -> paths.stream().noneMatch(path -> card.reaches(path.remote())))
-                    .findFirst()
-                    .ifPresent(other -> paths.add(new NetworkPath(addressIn(network), other)));
-        }
+        new HostNetworks(peers.networks())
+                .sharedWith(address, announced)
+                .forEach(shared -> paths.add(new NetworkPath(shared.local(), shared.remote())));
         return paths.stream().limit(Datagram.MOST_PATHS).toList();
-    }
-
-    static String addressIn(String network) {
-        return network.substring(0, network.indexOf('/'));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.promise;
 
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.promise.GuardContact;
 import dev.holdfast.core.promise.PeerPaths;
@@ -18,6 +19,7 @@ final class PeerTable {
     private static final int MOST_ADDRESSES = 16;
     /** A change of the contact is said in so many heartbeats, because some may be lost. */
     private static final int TOLD = 5;
+
     private static final int AGAIN_AFTER = 240;
 
     private final String node;
@@ -62,10 +64,13 @@ final class PeerTable {
     private void findPaths() {
         paths = new HashMap<>();
         for (String other : nodes()) {
-            List<String> announced = contacts.containsKey(other) ? contacts.get(other).addresses() : List.of();
+            List<String> announced =
+                    contacts.containsKey(other) ? contacts.get(other).addresses() : List.of();
             paths.put(other, NetworkPath.to(other, announced, peers));
         }
-        answeredAt.keySet().retainAll(paths.values().stream().flatMap(List::stream).toList());
+        answeredAt
+                .keySet()
+                .retainAll(paths.values().stream().flatMap(List::stream).toList());
     }
 
     /** The other nodes. */
@@ -96,7 +101,8 @@ final class PeerTable {
 
     void received(String other, Datagram datagram, Duration now) {
         heardAt.put(other, now);
-        if (datagram.kind() != Datagram.Kind.ASK && datagram.path() < pathsTo(other).size()) {
+        if (datagram.kind() != Datagram.Kind.ASK
+                && datagram.path() < pathsTo(other).size()) {
             answeredAt.put(pathsTo(other).get(datagram.path()), now);
         }
     }
@@ -117,8 +123,7 @@ final class PeerTable {
 
     /** What the next heartbeat says of this guard; null for nothing. A guard that is not heard may lack the key. */
     GuardContact contactToTell(String key, Duration now) {
-        GuardContact contact = new GuardContact(
-                key, peers.networks().stream().map(NetworkPath::addressIn).toList());
+        GuardContact contact = new GuardContact(key, new HostNetworks(peers.networks()).addresses());
         sinceTold = contact.equals(told) ? (sinceTold + 1) % AGAIN_AFTER : 0;
         told = contact;
         Collection<String> partners = peers.voters().contains(node) ? nodes() : otherVoters();
