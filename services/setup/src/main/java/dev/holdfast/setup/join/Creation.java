@@ -12,6 +12,8 @@ import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ public final class Creation {
     private final ClusterConfig draft;
     private final Lobby lobby;
     private final Member own;
+    private final Map<Member, PathSurvey.Host> hosts = new HashMap<>();
 
     /** @throws InvalidConfig if a value breaks its rule */
     public Creation(Blueprint blueprint, Optional<String> domain, Greeting self, Machine here, Lobby lobby) {
@@ -44,7 +47,7 @@ public final class Creation {
      * @param within how long they may take to start
      */
     public String run(Duration within) {
-        own.check(draft.dataset(), PortCheck.OF_VOTER);
+        check(own);
         lobby.say("This machine is node %s of cluster %s: profile %s, volumes in %s.".formatted(
                 own, draft.name(), draft.profile(), draft.dataset().map(name -> "ZFS dataset " + name).orElse("plain directories")));
         int others = draft.voters().size() - 1;
@@ -53,6 +56,7 @@ public final class Creation {
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),
                 draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain());
+        sayPaths();
         install(config);
         start(config, within);
         return "Cluster %s runs on %s, with access control. Its authority's key is on %s, in %s.%n".formatted(
@@ -67,12 +71,26 @@ public final class Creation {
         List<Member> others = members();
         Member member = new Member(greeting.nameBeside(others.stream().map(Member::node).toList()), greeting.address(), machine);
         addresses(Stream.concat(others.stream(), Stream.of(member)).toList());
-        member.check(draft.dataset(), PortCheck.OF_VOTER);
+        check(member);
         for (Member other : others) {
             member.probe(other.address(), PortCheck.OF_VOTER);
             other.probe(member.address(), PortCheck.OF_VOTER);
         }
         return member;
+    }
+
+    private void check(Member member) {
+        member.check(draft.dataset(), PortCheck.OF_VOTER).ifPresent(networks -> hosts.put(member, new PathSurvey.Host(
+                member.node(), LocalNetwork.resolve(member.address()).getHostAddress(), networks, member::reachesGuardPort)));
+    }
+
+    private void sayPaths() {
+        if (hosts.keySet().containsAll(members())) {
+            List<PathSurvey.Host> all = members().stream().map(hosts::get).sorted(Comparator.comparing(PathSurvey.Host::node)).toList();
+            PathSurvey survey = new PathSurvey();
+            all.forEach(one -> all.subList(all.indexOf(one) + 1, all.size()).forEach(other -> survey.compare(one, other)));
+            survey.lines("the nodes").forEach(lobby::say);
+        }
     }
 
     private List<Member> members() {

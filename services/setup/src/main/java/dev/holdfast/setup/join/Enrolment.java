@@ -3,6 +3,8 @@ package dev.holdfast.setup.join;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.node.HostInterface;
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.setup.bringup.BringUp;
@@ -14,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Takes one machine into a running cluster: as a new node, or in the place of a lost machine. */
@@ -25,6 +29,8 @@ public final class Enrolment {
     private final Lobby lobby;
     private final Consumer<List<String>> commands;
     private final AuthorityHere authority;
+    /** Of the machine that was checked last. */
+    private Optional<HostNetworks> networks = Optional.empty();
 
     /** @param commands runs another command of the command line on this cluster, and throws {@link Failure} if that fails */
     public Enrolment(ClusterFolder folder, ClusterConfig config, Lobby lobby, Consumer<List<String>> commands) {
@@ -47,6 +53,7 @@ public final class Enrolment {
         authority.warnIfMissing();
         lobby.gather(address, 1, "the new machine; add --replace NODE if it takes the place of a lost one", this::admit);
         Member member = lobby.members().getFirst();
+        networks.ifPresent(found -> sayPaths(member, found, address));
         boolean replaces = config.nodes().contains(member.node());
         if (replaces) {
             authority.obtainToReplace(member.node(), within);
@@ -73,7 +80,7 @@ public final class Enrolment {
         if (Files.exists(place)) {
             throw Failure.failed(place + " is in the way on the inviting machine. Move it away");
         }
-        member.check(config.dataset(), ports(member.node()));
+        networks = member.check(config.dataset(), ports(member.node()));
         PortCheck.requireOpen(member.address(), ports(member.node()));
         for (String node : config.nodes()) {
             if (!node.equals(member.node())) {
@@ -82,6 +89,26 @@ public final class Enrolment {
             }
         }
         return member;
+    }
+
+    /** A running guard answers no stranger, so only the way from this machine to the new one is tried. */
+    private void sayPaths(Member member, HostNetworks found, String inviter) {
+        PathSurvey.Host joined = new PathSurvey.Host(member.node(), literal(member.address()), found, _ -> true);
+        PathSurvey survey = new PathSurvey();
+        ClusterState state = state();
+        for (String voter : config.voters()) {
+            List<HostInterface> cards = state.node(voter).interfaces();
+            if (!voter.equals(member.node()) && !cards.isEmpty()) {
+                String address = literal(config.addressOf(voter));
+                Predicate<String> reaches = address.equals(literal(inviter)) ? new GuardPortCheck(Ports.GUARD)::answers : _ -> true;
+                survey.compare(new PathSurvey.Host(voter, address, HostNetworks.beside(address, cards), reaches), joined);
+            }
+        }
+        survey.lines(member.node() + " and the voters").forEach(lobby::say);
+    }
+
+    private static String literal(String address) {
+        return LocalNetwork.resolve(address).getHostAddress();
     }
 
     private Member replacement(Greeting greeting, Machine machine) {

@@ -1,11 +1,13 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.setup.pairing.Channel;
 import dev.holdfast.setup.pairing.JoinCode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -57,9 +59,10 @@ public final class Joiner {
             throw Failure.failed(to.getHostString() + " does not know this code. Use the line that it printed last", another);
         } catch (IOException silent) {
             throw Failure.noAnswer(("%s does not answer on port %d (%s). A code is valid only while the command that printed it waits; "
-                    + "'./holdfast invite' prints a new one. If it still waits, open the firewall there:%n%s").formatted(
+                    + "'./holdfast invite' prints a new one. If it still waits, open the firewall there:%n%s%n%s").formatted(
                             to.getHostString(), to.getPort(), silent.getMessage(),
-                            PortCheck.rules(Stream.concat(Stream.of(to.getPort()), PortCheck.OF_VOTER.stream()).toList())));
+                            PortCheck.rules("tcp", Stream.concat(Stream.of(to.getPort()), PortCheck.OF_VOTER.stream()).toList()),
+                            PortCheck.rules("udp", List.of(Ports.GUARD))));
         }
     }
 }

@@ -4,6 +4,8 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.setup.local.ForegroundNode;
@@ -25,6 +27,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
 
     private final ClusterFolder folder = UnitFolder.FOLDER;
     private final PortCheck ports = new PortCheck();
+    private final GuardPortCheck guardPort = new GuardPortCheck(Ports.GUARD);
     private final Consumer<String> progress;
     private List<Path> unstarted = List.of();
 
@@ -40,7 +43,13 @@ public final class LocalMachine implements Machine, AutoCloseable {
                     return Map.of("time", Instant.now().toString());
                 }
                 case SAY, DONE, ABORT -> progress.accept(request.get("text"));
-                case CHECK -> MachineCheck.require(folder, request.get("address"), request.get("dataset"));
+                case CHECK -> {
+                    MachineCheck.require(folder, request.get("address"), request.get("dataset"));
+                    return Map.of("networks", String.join(",", listenAsGuard(request.get("address")).networks()));
+                }
+                case PROBE_GUARD -> {
+                    return Map.of("answers", String.valueOf(guardPort.answers(request.get("address"))));
+                }
                 case LISTEN -> ports.listen(request.get("address"), PortCheck.parse(request.get("ports")));
                 case PROBE -> PortCheck.requireOpen(request.get("address"), PortCheck.parse(request.get("ports")));
                 case INSTALL -> install(new FileBundle(request));
@@ -53,6 +62,13 @@ public final class LocalMachine implements Machine, AutoCloseable {
         } catch (IOException failed) {
             throw Failure.failed("cannot write in " + folder.root() + ": " + failed.getMessage(), failed);
         }
+    }
+
+    private HostNetworks listenAsGuard(String address) {
+        HostNetworks networks = LocalNetwork.networksBeside(address);
+        guardPort.listen(address);
+        networks.addresses().stream().distinct().forEach(guardPort::listen);
+        return networks;
     }
 
     private void install(FileBundle files) throws IOException {
@@ -85,6 +101,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
 
     private void start(String node) {
         ports.close();
+        guardPort.close();
         if (!unstarted.isEmpty()) {
             unstarted = List.of();
             Systemd.control(node, "enable");
@@ -99,6 +116,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
     @Override
     public void close() {
         ports.close();
+        guardPort.close();
         unstarted.forEach(FileBundle::delete);
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.core.node.HostNetworks;
+import dev.holdfast.host.network.InterfaceList;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -43,6 +45,15 @@ public final class LocalNetwork {
             throw Failure.badInput("'ip address' shows no IPv4 address of this machine. Name one with --address");
         }
         return address.group(1);
+    }
+
+    /** The networks of this machine beside that of its node. */
+    static HostNetworks networksBeside(String address) {
+        try {
+            return HostNetworks.beside(resolve(address).getHostAddress(), InterfaceList.read());
+        } catch (IOException failed) {
+            throw Failure.failed("cannot list the addresses of this machine: " + failed.getMessage(), failed);
+        }
     }
 
     /** @throws Failure if the name has no IPv4 address here */

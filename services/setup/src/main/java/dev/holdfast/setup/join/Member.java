@@ -1,6 +1,7 @@
 package dev.holdfast.setup.join;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Span;
 import java.time.Duration;
@@ -25,11 +26,21 @@ public record Member(String node, String address, Machine machine) {
         }
     }
 
-    /** Checks all that a new node needs of the machine, and holds its ports open for probes. */
-    void check(Optional<String> dataset, List<Integer> ports) {
-        perform(Step.CHECK, Map.of("address", address, "dataset", dataset.orElse("").replace(ClusterConfig.NODE, node)));
+    /**
+     * Checks all that a new node needs of the machine, and holds its ports open for probes.
+     *
+     * @return its further networks; empty if its release does not name them
+     */
+    Optional<HostNetworks> check(Optional<String> dataset, List<Integer> ports) {
+        Map<String, String> answer =
+                perform(Step.CHECK, Map.of("address", address, "dataset", dataset.orElse("").replace(ClusterConfig.NODE, node)));
         checkClock();
         listen(ports);
+        return Optional.ofNullable(answer.get("networks")).map(text -> new HostNetworks(List.of(text.split(","))));
+    }
+
+    boolean reachesGuardPort(String other) {
+        return Boolean.parseBoolean(perform(Step.PROBE_GUARD, Map.of("address", other)).get("answers"));
     }
 
     public void checkClock() {

@@ -73,16 +73,18 @@ public final class PortCheck implements AutoCloseable {
         closed.removeAll(open(address, ports));
         if (!closed.isEmpty()) {
             throw Failure.failed("cannot reach port %s of %s. Open the firewall on %2$s, or on the way there:%n%3$s"
-                    .formatted(text(closed), address, rules(closed)));
+                    .formatted(text(closed), address, rules("tcp", closed)));
         }
     }
 
-    static String rules(List<Integer> ports) {
+    static String rules(String protocol, List<Integer> ports) {
         return """
-                  nftables:  nft insert rule inet filter input tcp dport '{ %1$s }' accept   # keep it in /etc/nftables.conf
-                  ufw:       ufw allow %1$s/tcp
+                  nftables:  nft insert rule inet filter input %3$s dport '{ %1$s }' accept   # keep it in /etc/nftables.conf
+                  ufw:       ufw allow %1$s/%3$s
                   firewalld: firewall-cmd --permanent %2$s && firewall-cmd --reload
-                """.formatted(text(ports), ports.stream().map(port -> "--add-port=" + port + "/tcp").collect(Collectors.joining(" ")))
+                """.formatted(
+                        text(ports), ports.stream().map(port -> "--add-port=" + port + "/" + protocol).collect(Collectors.joining(" ")),
+                        protocol)
                 .stripTrailing();
     }
 

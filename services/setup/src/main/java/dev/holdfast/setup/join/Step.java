@@ -6,12 +6,17 @@ public enum Step {
     SAY,
     /** Answer with the wall clock's {@code time}. */
     TELL_TIME,
-    /** Check that a new node can run at {@code address}, with its volumes in {@code dataset} if that is not empty. */
+    /**
+     * Check that a new node can run at {@code address}, with its volumes in {@code dataset} if that is not empty. Answer with the
+     * machine's further {@code networks}, and on the guards' port in all of them. Release 0.3 does neither.
+     */
     CHECK,
     /** Listen on {@code ports} of {@code address} until the node starts. */
     LISTEN,
     /** Check that {@code ports} of {@code address} can be reached. */
     PROBE,
+    /** Answer whether the guards' port of {@code address} {@code answers}. Only for a machine that has named its networks. */
+    PROBE_GUARD,
     /** Write the files of the new {@code node}. They are removed again unless START follows. */
     INSTALL,
     /** Write these files as the secrets of the open node that is there. */
