@@ -26,6 +26,7 @@ import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.InFlightReceives;
 import dev.holdfast.replication.transfer.ReplicaServer;
+import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.promotion.ReplicaFloors;
 import dev.holdfast.storage.volume.VolumeDriver;
@@ -240,6 +241,11 @@ public final class ReplicationService implements AutoCloseable {
 
     GuestPolicies policies() {
         return policies;
+    }
+
+    /** Serves a connection that arrived at another address of this node. Only after {@link #begin}. */
+    public void take(Connection connection) throws IOException {
+        server.take(connection);
     }
 
     /** The node stops in order: returns once the machines that are mirrored here do without it. */

@@ -23,6 +23,9 @@ public record NodeConfig(ClusterConfig cluster, String node, ReplicationConfig r
         InvalidConfig.require(replication.ssh().isEmpty() || cluster.reach() instanceof Addresses,
                 ReplicationConfig.FIELD + ".transport", "ssh",
                 "must be tcp when 'net' is set, because all nodes then run on one host");
+        InvalidConfig.require(replication.network().isEmpty() || cluster.reach() instanceof Addresses,
+                ReplicationConfig.FIELD + ".network", replication.network().orElse(null),
+                "must be left out when 'net' is set, because all nodes then run on one host");
     }
 
     /** The same node in its cluster as it is now. */

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.config;
 
 import dev.holdfast.cluster.ssh.BadSetting;
 import dev.holdfast.cluster.ssh.SshSettings;
+import dev.holdfast.core.node.Subnet;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,10 +14,11 @@ import java.util.function.Supplier;
  *
  * @param ssh            how to log in to the other machines; empty means straight TCP
  * @param bytesPerSecond most that this node sends, all transfers together; empty means no limit
+ * @param network        holds the addresses that replication prefers to those of the nodes; empty means none
  */
-public record ReplicationConfig(Optional<Ssh> ssh, OptionalLong bytesPerSecond) {
+public record ReplicationConfig(Optional<Ssh> ssh, OptionalLong bytesPerSecond, Optional<Subnet> network) {
     /** Straight TCP without a limit. */
-    public static final ReplicationConfig DEFAULT = new ReplicationConfig(Optional.empty(), OptionalLong.empty());
+    public static final ReplicationConfig DEFAULT = new ReplicationConfig(Optional.empty(), OptionalLong.empty(), Optional.empty());
 
     static final String FIELD = "replication";
 

@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.config;
 
 import dev.holdfast.cluster.ssh.SshSettings;
+import dev.holdfast.core.node.Subnet;
 import dev.holdfast.spec.yaml.YamlSection;
 import java.math.BigInteger;
 import java.nio.file.InvalidPathException;
@@ -20,6 +21,7 @@ final class ReplicationFields {
     private static final String KEY_FILE = "keyFile";
     private static final String KNOWN_HOSTS = "knownHosts";
     private static final String BYTES_PER_SECOND = "bytesPerSecond";
+    private static final String NETWORK = "network";
     private static final List<String> OF_SSH = List.of(USER, PORT, KEY_FILE, KNOWN_HOSTS);
 
     private ReplicationFields() {
@@ -33,13 +35,18 @@ final class ReplicationFields {
         YamlSection fields = node.section(ReplicationConfig.FIELD).orElseThrow();
         String transport = Objects.requireNonNullElse(ConfigFile.text(fields, TRANSPORT), "tcp");
         String limit = fields.text(BYTES_PER_SECOND, null);
+        String range = ConfigFile.text(fields, NETWORK);
+        Optional<Subnet> network = Optional.ofNullable(range).flatMap(Subnet::parse);
         OF_SSH.forEach(fields::lacks);
         fields.end();
         if (limit != null && !(limit.matches("-?\\d+") && new BigInteger(limit).bitLength() < Long.SIZE)) {
             fields.refuse(BYTES_PER_SECOND, limit, "must be a whole number");
         }
+        if (range != null && network.isEmpty()) {
+            fields.refuse(NETWORK, range, "must be an IPv4 network, for example 10.99.0.0/16, or left out");
+        }
         return new ReplicationConfig(
-                ssh(fields, transport), limit == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(limit)));
+                ssh(fields, transport), limit == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(limit)), network);
     }
 
     /** What to write; empty for the default. */
@@ -53,6 +60,7 @@ final class ReplicationFields {
             ssh.knownHosts().ifPresent(file -> fields.put(KNOWN_HOSTS, file.toString()));
         });
         config.bytesPerSecond().ifPresent(limit -> fields.put(BYTES_PER_SECOND, limit));
+        config.network().ifPresent(network -> fields.put(NETWORK, network.toString()));
         return fields;
     }
 

@@ -197,7 +197,7 @@ class ConfigFileTest {
     void replicationBySshListensOnLoopbackAndSurvivesBeingWritten() throws IOException {
         NodeConfig node = read(OWN_MACHINES + """
                 replication: {transport: ssh, user: holdfast, port: 2222, keyFile: /etc/holdfast/key,
-                  bytesPerSecond: 5000000}
+                  bytesPerSecond: 5000000, network: 10.99.1.1/16}
                 """);
 
         assertThat(node.replicaAddressOf("b")).isEqualTo("127.0.0.1");
@@ -207,6 +207,7 @@ class ConfigFileTest {
                         "holdfast", 2222, Path.of("/etc/holdfast/key"),
                         Path.of("/var/lib/b/machine/replication-known-hosts")));
         assertThat(node.replication().bytesPerSecond()).hasValue(5_000_000);
+        assertThat(node.replication().network().orElseThrow()).hasToString("10.99.0.0/16");
         ConfigFile.write(file, node);
         assertThat(ConfigFile.readNode(file)).isEqualTo(node);
     }
@@ -224,6 +225,7 @@ class ConfigFileTest {
             "transport: tcp, user: u | replication.user = 'u': must be left out, or transport must be ssh",
             "bytesPerSecond: 0 | replication.bytesPerSecond = '0': must be 1 or more",
             "bytesPerSecond: fast | replication.bytesPerSecond = 'fast': must be a whole number",
+            "network: 10.99.0.1 | replication.network = '10.99.0.1': must be an IPv4 network, for example",
             "speed: 1 | replication.speed is not a known field",
     })
     void replicationThatCannotBeIsRefusedWithFieldValueAndRule(String fields, String message) {

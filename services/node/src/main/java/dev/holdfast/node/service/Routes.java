@@ -14,6 +14,7 @@ import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.replication.Stall;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
+import dev.holdfast.replication.transport.RouteFallback;
 import dev.holdfast.replication.transport.SshLogins;
 import dev.holdfast.replication.transport.SshRoute;
 import dev.holdfast.replication.transport.TcpRoute;
@@ -35,6 +36,7 @@ final class Routes implements GuardPeers.Places {
     private final KnownNodes nodes;
     private final Map<String, SshLogins> logins = new ConcurrentHashMap<>();
 
+    private final Map<String, RouteFallback> fallbacks = new ConcurrentHashMap<>();
     private final Optional<PeerTls> tls;
     private final Optional<SshSettings> ssh;
     /** As the log says, once it was read. */
@@ -83,9 +85,17 @@ final class Routes implements GuardPeers.Places {
         return listenOf(config.node());
     }
 
-    /** The way to a node. */
-    Route to(String node) {
-        Route carrier = carrierTo(node);
+    /**
+     * The way to a node.
+     *
+     * @param preferred its address in replication's own network, if it has one
+     */
+    Route to(String node, Optional<String> preferred) {
+        Route usual = carrierTo(node, config.cluster().hostOf(node));
+        Route either = preferred
+                .map(address -> fallbacks.computeIfAbsent(node, _ -> new RouteFallback()).between(carrierTo(node, address), usual))
+                .orElse(usual);
+        Route carrier = ssh.isEmpty() ? either : logins.computeIfAbsent(node, _ -> new SshLogins(System::nanoTime)).over(either);
         return tls.filter(own -> own.list().encryptedCopies())
                 .<Route>map(own -> new TlsRoute(carrier, own, node, stallLimit()))
                 .orElse(carrier);
@@ -96,10 +106,8 @@ final class Routes implements GuardPeers.Places {
         return tls;
     }
 
-    private Route carrierTo(String node) {
-        String host = config.cluster().hostOf(node);
-        return ssh.<Route>map(settings -> logins.computeIfAbsent(node, _ -> new SshLogins(System::nanoTime))
-                        .over(new SshRoute(settings, host, machineOf(host), listenOf(node))))
+    private Route carrierTo(String node, String host) {
+        return ssh.<Route>map(settings -> new SshRoute(settings, config.cluster().hostOf(node), machineOf(host), listenOf(node)))
                 .orElseGet(() -> new TcpRoute(new InetSocketAddress(host, Ports.REPLICATION)));
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
@@ -33,6 +34,8 @@ import dev.holdfast.replication.Scrubber;
 import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
+import dev.holdfast.replication.transport.Connection;
+import dev.holdfast.replication.transport.Route;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.promotion.ReplicaFloors;
 import jakarta.annotation.PreDestroy;
@@ -53,6 +56,7 @@ public final class Volumes implements Follower.Service {
 
     private final AgentFacts facts;
     private final Routes routes;
+    private final ReplicationNetwork network;
     private final Bandwidth bandwidth;
     private final Storage storage;
     private final ReplicaFloors floors;
@@ -86,6 +90,7 @@ public final class Volumes implements Follower.Service {
         this.log = log;
         this.backups = BackupOrders.start(
                 config.node(), log, new NodeWork(config, folder, facts, storage.driver(), log, this::margin, this::isStopping));
+        this.network = new ReplicationNetwork(config, folder, this::take);
     }
 
     @Override
@@ -96,14 +101,14 @@ public final class Volumes implements Follower.Service {
         Owner owner = new Owner(facts.node(), incarnation);
         RoutedSender sender = new RoutedSender(
                 facts.node(), incarnation, storage.driver(),
-                new RunAncestors(storage.driver(), facts.machine().resolve("ancestors"), log::guest), routes::to,
+                new RunAncestors(storage.driver(), facts.machine().resolve("ancestors"), log::guest), this::routeTo,
                 routes.connectLimit(), routes.stallLimit(), bandwidth, this::incarnation);
         TopicWriter<ReplicaReport> writer = new TopicWriter<>(
                 TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
         Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
-                new Peers(() -> log.nodes().values(), () -> log.guests().values(), routes::to,
+                new Peers(() -> log.nodes().values(), () -> log.guests().values(), this::routeTo,
                         routes.connectLimit(), bandwidth.bytesPerSecond()),
                 this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
@@ -136,7 +141,17 @@ public final class Volumes implements Follower.Service {
 
     @PreDestroy
     void close() {
+        network.close();
         backups.close();
+    }
+
+    private Route routeTo(String node) {
+        List<HostInterface> cards = Optional.ofNullable(log.nodes().get(node)).map(NodeState::interfaces).orElse(List.of());
+        return routes.to(node, routes.addressOf(node).flatMap(usual -> network.addressOf(usual, cards)));
+    }
+
+    private void take(Connection connection) throws IOException {
+        Optional.ofNullable(present).orElseThrow(() -> new IOException("replication has not begun")).service().take(connection);
     }
 
     /** That of another node, as was decided last. */

@@ -74,6 +74,22 @@ class SshRouteTest {
     }
 
     @Test
+    void theLoginGoesToWhicheverAddressOfTheMachineAnswers() throws Exception {
+        SshRoute answering = route(sshd.settings(sshd.port()));
+        SshRoute down = new SshRoute(answering.settings(), answering.alias(), "127.0.0.2", answering.target());
+        for (Route either : List.of(new RouteFallback().between(down, answering), new RouteFallback().between(answering, down))) {
+            try (Connection connection = either.open(WITHIN)) {
+                assertThat(connection.name()).isEqualTo(answering.name());
+                connection.output().write(7);
+                connection.endOutput();
+                try (Socket arrived = listening.accept()) {
+                    assertThat(arrived.getInputStream().read()).isEqualTo(7);
+                }
+            }
+        }
+    }
+
+    @Test
     void anotherHostKeyIsRefusedWithTheFileToLookInto() throws Exception {
         knownHost("stranger");
 
