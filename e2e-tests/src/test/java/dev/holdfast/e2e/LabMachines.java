@@ -118,6 +118,11 @@ final class LabMachines implements AutoCloseable {
         control("cable", machine, card, pluggedIn ? "up" : "down");
     }
 
+    /** Joins two machines by a cable of their own, between two new cards. */
+    void wire(String one, String card, String other, String otherCard) {
+        control("wire", one, card, other, otherCard);
+    }
+
     /** Prints the end of each node's logs, and removes the machines. */
     @Override
     public void close() {

@@ -18,8 +18,11 @@ import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,12 +93,28 @@ final class PortTable {
         List<Credentials> all = Stream.concat(owned.stream(), Stream.of(guessed)).toList();
         List<Credentials> passwords = all.stream().filter(Credentials.NameAndPassword.class::isInstance).toList();
         return new TreeMap<>(Map.of(
+                Ports.GUARD, guardToStranger(),
                 Ports.REQUESTS, most(all, this::requests),
                 Ports.BROKER, most(all, credentials -> log(Ports.BROKER, credentials)),
                 Ports.CONTROLLER, most(all, this::quorum),
                 Ports.REPLICATION, most(all, this::copies),
                 Ports.HTTP, http(),
                 Ports.USERS, most(passwords, credentials -> log(Ports.USERS, credentials))));
+    }
+
+    /** No file holds a guard's key, so this is all that credentials get. The datagram has the size of a real one. */
+    private String guardToStranger() throws IOException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            // Connected, so that a port on which nobody listens fails the test.
+            socket.connect(new InetSocketAddress(config.addressOf(node), Ports.GUARD));
+            socket.setSoTimeout(500);
+            DatagramPacket packet = new DatagramPacket(new byte[92], 92);
+            socket.send(packet);
+            socket.receive(packet);
+            return "an answer";
+        } catch (SocketTimeoutException silent) {
+            return NOTHING;
+        }
     }
 
     private static String most(List<Credentials> owned, Function<Credentials, String> ask) {

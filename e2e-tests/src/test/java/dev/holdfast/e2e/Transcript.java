@@ -1,5 +1,8 @@
 package dev.holdfast.e2e;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -40,6 +43,14 @@ final class Transcript {
     }
 
     private Transcript() {}
+
+    /** The block of a page that has these words in a command. */
+    static List<Entry> block(String page, String words) throws IOException {
+        return of(Files.readString(Path.of("..", "docs", page))).stream()
+                .filter(block -> block.stream().anyMatch(entry -> entry.command().contains(words)))
+                .findFirst()
+                .orElseThrow();
+    }
 
     /** One list for each block of the page. */
     static List<List<Entry>> of(String page) {
