@@ -3,10 +3,6 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +18,9 @@ class BusyControllerIT {
     private static final int BUSY_PROGRAMS = 2 * Runtime.getRuntime().availableProcessors();
 
     @Test
-    void theLeadersFollowOnlyWhenItsNodeHasProcessorTime() throws Exception {
+    void theLeadersFollowAndNoLeaseIsLost() throws Exception {
         try (TestCluster cluster = TestCluster.withDatabase("busy", Duration.ofSeconds(10))) {
             Leaders leaders = new Leaders(cluster);
-            // After this move, the next is 20 s away.
-            leaders.scatter();
-            cluster.awaitCalm();
-            leaders.awaitTogether();
-            long before = postponements(cluster);
             leaders.scatter();
             cluster.awaitCalm();
             List<Process> busy = new ArrayList<>();
@@ -39,31 +30,14 @@ class BusyControllerIT {
                     String loop = "echo -10 >/proc/self/autogroup; while :; do :; done";
                     busy.add(new ProcessBuilder("nice", "-n", "-10", "setsid", "sh", "-c", loop).start());
                 }
-                cluster.await("the move is put off", Duration.ofSeconds(90), () -> postponements(cluster) > before + 2);
-                assertThat(leaders.whoLeadsAll()).isEmpty();
+                leaders.awaitTogether();
             } finally {
                 busy.forEach(Process::destroyForcibly);
             }
 
-            leaders.awaitTogether();
             cluster.awaitCalm();
             assertThat(cluster.events(NodeLapsed.class)).isEmpty();
             cluster.proveSafety();
         }
-    }
-
-    private static long postponements(TestCluster cluster) {
-        long count = 0;
-        for (String node : cluster.machines().config().nodes()) {
-            Path log = cluster.processes().folder().node(node).logs().resolve("node.log");
-            try {
-                count += Files.readAllLines(log).stream()
-                        .filter(line -> line.contains("short of processor time"))
-                        .count();
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException(unreadable);
-            }
-        }
-        return count;
     }
 }

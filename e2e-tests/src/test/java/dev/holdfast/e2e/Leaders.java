@@ -89,8 +89,7 @@ final class Leaders {
     /** Waits until the controller leads everything, and all replicas are in sync. */
     String awaitTogether() {
         AtomicReference<String> leader = new AtomicReference<>();
-        // A controller that is short of processor time waits for up to 100 s.
-        cluster.await("one node leads everything", PATIENCE.plusSeconds(100), () -> {
+        cluster.await("one node leads everything", PATIENCE, () -> {
             leader.set(whoLeadsAll().orElse(null));
             return leader.get() != null;
         });

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes new connections at once while the disk of this broker hangs. Otherwise it accepts them and answers nothing, and each client
- * waits for a whole request timeout again and again before it asks another broker who leads: long enough to lose a lease.
+ * waits for a whole request timeout again and again before it asks another broker who leads: heartbeats and decisions wait meanwhile.
  */
 final class ConnectionGate {
 

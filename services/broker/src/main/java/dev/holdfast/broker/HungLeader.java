@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the lead from a broker whose disk hangs or is too slow. Such a broker goes on renewing its session, so Kafka would leave
- * it the lead, nobody's beats would be acknowledged, and the guests of all nodes would end.
+ * it the lead, nobody's beats would be acknowledged, and nothing would be decided.
  *
  * <p>Only the active controller does it, within its own process: no broker is asked, since it might be that one. The node of the
  * leader has to say itself that its disk is slow: on a machine that is overloaded the log stands still as well. A controller whose

@@ -9,12 +9,9 @@ import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.message.BackupReport;
-import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.storage.staging.ProofDataset;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
@@ -24,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,7 +28,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +42,6 @@ public final class NodeWork implements Work {
     private final AgentFacts facts;
     private final VolumeDriver volumes;
     private final DecisionWatch log;
-    private final Supplier<LeaseMargin> margin;
     private final BooleanSupplier stopping;
     /** A sweep deletes whatever it finds, so it never runs beside a proof. */
     private final Lock proofs = new ReentrantLock();
@@ -58,14 +52,12 @@ public final class NodeWork implements Work {
             AgentFacts facts,
             VolumeDriver volumes,
             DecisionWatch log,
-            Supplier<LeaseMargin> margin,
             BooleanSupplier stopping) {
         this.config = config;
         this.folder = folder;
         this.facts = facts;
         this.volumes = volumes;
         this.log = log;
-        this.margin = margin;
         this.stopping = stopping;
     }
 
@@ -162,7 +154,7 @@ public final class NodeWork implements Work {
             return WorkerProcess.run(
                             job(WorkerJob.Spec.of(assignment.spec()), assignment.order()),
                             progress,
-                            () -> rule.reason(log.guests().values(), isStopping(), margin.get(), lease()))
+                            () -> rule.reason(log.guests().values(), isStopping()))
                     .report(assignment);
         } finally {
             // A worker that was killed has not cleaned up.
@@ -174,14 +166,6 @@ public final class NodeWork implements Work {
 
     private Optional<ProofDataset> dataset() {
         return config.cluster().datasetOf(config.node()).map(root -> new ProofDataset(root, WorkerJob.proofs(folder)));
-    }
-
-    private Duration lease() {
-        return log.cluster()
-                .map(ClusterView::settings)
-                .map(ClusterSettings::timing)
-                .orElse(Timing.DEFAULT)
-                .lease();
     }
 
     private boolean isStopping() {

@@ -3,21 +3,16 @@ package dev.holdfast.backup.work;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.guard.client.LeaseMargin;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** When a proof must give way: a guest comes to its node, the lease is in danger, or the node stops. */
+/** When a proof must give way: a guest comes to its node, or the node stops. */
 public final class YieldRule {
 
     private final String node;
     private final Set<Runner> before;
-
-    /** The longest of the capped margins so far. */
-    private Duration longest = Duration.ZERO;
 
     /** The guests as they are when the proof begins. */
     public YieldRule(String node, Collection<GuestState> guests) {
@@ -25,32 +20,15 @@ public final class YieldRule {
         this.before = guests.stream().flatMap(guest -> guest.runners().stream()).collect(Collectors.toSet());
     }
 
-    /**
-     * Why the proof must end now; empty if it may go on.
-     *
-     * @param margin what is left of the lease. Below half of it, heartbeats have waited for seconds, and there is still time to help
-     */
-    public Optional<String> reason(
-            Collection<GuestState> guests, boolean stopping, LeaseMargin margin, Duration lease) {
+    /** Why the proof must end now; empty if it may go on. */
+    public Optional<String> reason(Collection<GuestState> guests, boolean stopping) {
         if (stopping) {
             return Optional.of("node " + node + " is stopping");
-        }
-        if (!margin.isHeld() || margin.left().compareTo(whole(margin, lease).dividedBy(2)) < 0) {
-            return Optional.of("the heartbeats of node " + node + " are acknowledged late");
         }
         return guests.stream()
                 .filter(this::comesHere)
                 .findFirst()
                 .map(guest -> "node " + node + " is to start guest " + guest.name());
-    }
-
-    /** A capped margin never nears the lease. It stays near its own longest for as long as the guard is fed. */
-    private Duration whole(LeaseMargin margin, Duration lease) {
-        if (!margin.capped()) {
-            return lease;
-        }
-        longest = margin.left().compareTo(longest) > 0 ? margin.left() : longest;
-        return longest;
     }
 
     private boolean comesHere(GuestState guest) {

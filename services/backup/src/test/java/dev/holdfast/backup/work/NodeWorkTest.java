@@ -15,11 +15,9 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.node.Timing;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
-import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.TimeLeft;
@@ -88,8 +86,7 @@ class NodeWorkTest {
                 Optional.empty());
         AgentFacts facts = new AgentFacts(null, "b", null, null, null, null, null, null, Path.of("/usr/share"), null);
         config = new NodeConfig(cluster, "b");
-        LeaseMargin whole = new LeaseMargin(Timing.DEFAULT.lease(), false);
-        work = new NodeWork(config, folder, facts, replicas, log, () -> whole, () -> false);
+        work = new NodeWork(config, folder, facts, replicas, log, () -> false);
     }
 
     @Test

@@ -40,18 +40,11 @@ public final class LeaderPlacement extends ThreadService {
      * middle of a failover, or again and again on a machine that cannot keep up, that costs more than it brings.
      */
     private static final Duration CALM = Duration.ofSeconds(20);
-    /**
-     * Until then a move also waits for processor time: a broker that has never led needs seconds of it, and the log stands still
-     * meanwhile. Shorter than the two minutes after which a step of a role move is given up.
-     */
-    private static final Duration AT_THE_LATEST = Duration.ofSeconds(100);
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(3);
     private static final String ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private final NodeConfig config;
     private final NodeFolder folder;
     private final VoterCopies copies;
-    private final CpuHeadroom headroom = new CpuHeadroom();
     private boolean areTopicsShort;
 
     public LeaderPlacement(NodeConfig config, NodeFolder folder) {
@@ -70,7 +63,8 @@ public final class LeaderPlacement extends ThreadService {
                 long waited = System.nanoTime() - lookedAt;
                 if (!isController()) {
                     lookedAt = System.nanoTime();
-                } else if (waited > CALM.toNanos() && takeOver(admin, waited < AT_THE_LATEST.toNanos())) {
+                } else if (waited > CALM.toNanos()) {
+                    takeOver(admin);
                     shortenCoordinatorTopics(admin);
                     lookedAt = System.nanoTime();
                 }
@@ -87,18 +81,8 @@ public final class LeaderPlacement extends ThreadService {
         }
     }
 
-    /** @return false if a move is due and waits for processor time */
-    private boolean takeOver(Admin admin, boolean mayWait) throws InterruptedException {
+    private void takeOver(Admin admin) throws InterruptedException {
         try {
-            if (dueMoves(admin).isEmpty()) {
-                return true;
-            }
-            if (mayWait && !headroom.isEnough()) {
-                LOG.info("the leaders stay where they are for now: this node is short of processor time");
-                Thread.sleep(BETWEEN_TRIES);
-                return false;
-            }
-            // Anew, because seconds have passed.
             Map<TopicPartition, Optional<NewPartitionReassignment>> moves = dueMoves(admin);
             if (!moves.isEmpty()) {
                 admin.alterPartitionReassignments(moves).all().get();
@@ -108,7 +92,6 @@ public final class LeaderPlacement extends ThreadService {
         } catch (ExecutionException | KafkaException notNow) {
             LOG.info("the leaders stay where they are for now: {}", notNow.toString());
         }
-        return true;
     }
 
     private Map<TopicPartition, Optional<NewPartitionReassignment>> dueMoves(Admin admin)

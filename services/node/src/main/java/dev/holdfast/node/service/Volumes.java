@@ -14,7 +14,6 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
@@ -45,7 +44,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 
 /** Makes replication and backups for each incarnation of this node over the one volume driver of its folder. */
@@ -89,7 +87,7 @@ public final class Volumes implements Follower.Service {
         this.encoders = encoders;
         this.log = log;
         this.backups = BackupOrders.start(
-                config.node(), log, new NodeWork(config, folder, facts, storage.driver(), log, this::margin, this::isStopping));
+                config.node(), log, new NodeWork(config, folder, facts, storage.driver(), log, this::isStopping));
         this.network = new ReplicationNetwork(config, folder, this::take);
     }
 
@@ -118,8 +116,7 @@ public final class Volumes implements Follower.Service {
         Scrubber scrubber = new Scrubber(
                 owner, storage.driver(), () -> log.guests().values(),
                 () -> copies().stream().anyMatch(copy -> copy.underWay().isPresent()), writer);
-        Running running = new Running(
-                service, scrubber, backups, reports, () -> guard.leaseMargin(incarnation), new AtomicBoolean());
+        Running running = new Running(service, scrubber, backups, reports, new AtomicBoolean());
         try {
             service.begin(present.orders());
         } catch (IOException | RuntimeException failed) {
@@ -174,11 +171,6 @@ public final class Volumes implements Follower.Service {
         return running == null ? List.of() : running.service().copies();
     }
 
-    private LeaseMargin margin() {
-        Running running = present;
-        return running == null ? LeaseMargin.NONE : running.margin().get();
-    }
-
     private boolean isStopping() {
         Running running = present;
         return running != null && running.stopping().get();
@@ -186,7 +178,7 @@ public final class Volumes implements Follower.Service {
 
     private record Running(
             ReplicationService service, Scrubber scrubber, BackupOrders backups, Producer<byte[], byte[]> reports,
-            Supplier<LeaseMargin> margin, AtomicBoolean stopping)
+            AtomicBoolean stopping)
             implements Follower.Work {
 
         @Override
