@@ -5532,8 +5532,8 @@ components:
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: fence.commands-value
-      x-version: 2
-      x-derived-id: 1851854701
+      x-version: 3
+      x-derived-id: 1626861179
       schema:
         type: record
         name: FenceCommandsValue
@@ -5606,6 +5606,13 @@ components:
                         - BY_HAND
                     doc: Why the power is cut.
                     default: FAILURE
+                  - name: beginByNs
+                    type:
+                      - 'null'
+                      - long
+                    doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
+                      not begin the order any more. Null before rules 4.
+                    default: null
               - type: record
                 name: PowerOnNode
                 doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same order.
@@ -5630,6 +5637,13 @@ components:
                   - name: reason
                     type: string
                     doc: Why, for people.
+                  - name: beginByNs
+                    type:
+                      - 'null'
+                      - long
+                    doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
+                      not begin the order any more. Null before rules 4.
+                    default: null
             doc: 'What is said: one of the records this topic carries.'
     fence.reports-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -6901,7 +6915,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 2022107401
+      x-derived-id: 2026244967
       schema:
         type: record
         name: ClusterEventsValue
@@ -10224,6 +10238,13 @@ components:
                                 - BY_HAND
                             doc: Why the power is cut.
                             default: FAILURE
+                          - name: beginByNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
+                              it does not begin the order any more. Null before rules 4.
+                            default: null
                       - type: record
                         name: PowerOnNode
                         doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same order.
@@ -10248,6 +10269,13 @@ components:
                           - name: reason
                             type: string
                             doc: Why, for people.
+                          - name: beginByNs
+                            type:
+                              - 'null'
+                              - long
+                            doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
+                              it does not begin the order any more. Null before rules 4.
+                            default: null
                       - type: record
                         name: FenceCheckOrdered
                         doc: Every live node is to read the levels of this node now. Answered by FenceChecks that name the
@@ -15428,7 +15456,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1479119494
+      x-derived-id: 1137280517
       schema:
         type: record
         name: AuditJournalValue
@@ -18848,6 +18876,13 @@ components:
                                       - BY_HAND
                                   doc: Why the power is cut.
                                   default: FAILURE
+                                - name: beginByNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which
+                                    on it does not begin the order any more. Null before rules 4.
+                                  default: null
                             - type: record
                               name: PowerOnNode
                               doc: A node is to be switched on again (F11). Answered by a PowerOnReport that names the same
@@ -18873,6 +18908,13 @@ components:
                                 - name: reason
                                   type: string
                                   doc: Why, for people.
+                                - name: beginByNs
+                                  type:
+                                    - 'null'
+                                    - long
+                                  doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which
+                                    on it does not begin the order any more. Null before rules 4.
+                                  default: null
                             - type: record
                               name: FenceCheckOrdered
                               doc: Every live node is to read the levels of this node now. Answered by FenceChecks that name

@@ -131,8 +131,9 @@ final class PowerOrders {
 
     private void carryOut(PowerOrder order, Map<FenceLevel, EarlyReading> readings, long readAt)
             throws InterruptedException {
+        OrderWatch watch = OrderWatch.begin(order, host, () -> judge(order));
         List<FenceLevel> levels = levelsOf(order);
-        Switching switching = new Switching(devices, levels, () -> judge(order));
+        Switching switching = new Switching(devices, levels, watch);
         Outcome outcome;
         if (levels.isEmpty()) {
             outcome = new Outcome(false, "", "this node knows no such tested level");

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
 /** Node b of three live nodes, with a log in memory. */
@@ -35,6 +36,8 @@ final class FakeHost implements FenceHost {
     final BlockingQueue<Message> reports = new LinkedBlockingQueue<>();
     final List<OperatorCommand> commands = new ArrayList<>();
     volatile boolean lease = true;
+    volatile Duration clock = Duration.ZERO;
+    final Semaphore clockReadings = new Semaphore(0);
 
     private final Map<String, NodeState> nodes = new ConcurrentHashMap<>();
     private volatile ClusterSettings settings = new ClusterSettings(
@@ -111,6 +114,13 @@ final class FakeHost implements FenceHost {
     @Override
     public boolean holdsLease() {
         return lease;
+    }
+
+    @Override
+    public Duration clock() {
+        Duration now = clock;
+        clockReadings.release();
+        return now;
     }
 
     @Override

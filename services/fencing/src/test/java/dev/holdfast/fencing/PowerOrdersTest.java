@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class PowerOrdersTest {
 
+    private static final Duration BEGIN_BY = Duration.ofSeconds(7);
+
     private final FakeHost host = new FakeHost().tested("a", BMC, PDU);
     private final FakeDevices devices = new FakeDevices();
     private final Map<String, PowerOrders.Heard> heard = new ConcurrentHashMap<>();
@@ -97,14 +99,52 @@ class PowerOrdersTest {
     @Test
     void nothingIsSwitchedWithoutALeaseOrAfterAHeartbeat() throws Exception {
         host.lease = false;
+        host.clock = BEGIN_BY;
         orders.see(cut(7, "bmc"));
         assertThat(report().detail()).contains("holds no lease");
+        host.clock = Duration.ZERO;
 
         host.lease = true;
         heard.put("a", new PowerOrders.Heard(FIRST, LAST_OFFSET + 1));
         orders.see(cut(8, "bmc"));
         assertThat(report().confirmedOff()).isFalse();
         assertThat(devices.runs).isEmpty();
+    }
+
+    @Test
+    void anOrderThatIsReadAfterALongPauseSwitchesNothingThoughTheLeaseIsBack() throws Exception {
+        host.clock = BEGIN_BY;
+
+        orders.see(cut(7, "bmc"));
+        assertThat(report().detail()).contains("too late");
+        orders.see(new PowerOnNode("a", 8, "b", FIRST, List.of("bmc"), "", BEGIN_BY));
+
+        assertThat(((PowerOnReport) host.reports.take()).detail()).contains("too late");
+        assertThat(devices.runs).isEmpty();
+    }
+
+    @Test
+    void aLongPauseInTheMiddleOfAnOrderEndsIt() throws Exception {
+        devices.hanging.add("bmc");
+        orders.see(cut(7, "bmc", "pdu"));
+        devices.await("OFF bmc");
+
+        host.clock = host.logPatience();
+
+        assertThat(report().detail()).contains("stood still");
+        assertThat(devices.runs).contains("killed bmc").doesNotContain("OFF pdu4");
+    }
+
+    @Test
+    void anOrderWaitsForALeaseThatIsOutForAMoment() throws Exception {
+        host.lease = false;
+        orders.see(cut(7, "bmc"));
+        host.clockReadings.acquire(3);
+        assertThat(devices.runs).isEmpty();
+
+        host.lease = true;
+
+        assertThat(report().confirmedOff()).isTrue();
     }
 
     @Test
@@ -208,6 +248,6 @@ class PowerOrdersTest {
 
     private static FenceNode cut(long number, String... levels) {
         return new FenceNode(
-                "a", FIRST, "silent", number, "b", FIRST, LAST_OFFSET, List.of(levels), CutPurpose.FAILURE);
+                "a", FIRST, "silent", number, "b", FIRST, LAST_OFFSET, List.of(levels), CutPurpose.FAILURE, BEGIN_BY);
     }
 }

@@ -9,7 +9,6 @@ import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
-import dev.holdfast.guard.client.LeaseMargin;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
@@ -538,18 +537,15 @@ class GuardIT {
     }
 
     @Test
-    void everyServiceCanAskForTheMarginOfTheLeaseThatTheGuardWasFedWith() throws Exception {
-        Duration lease = Duration.ofHours(1);
-        try (GuardClient backups = machine.connect(new GuardListener() {})) {
-            assertThat(backups.leaseMargin(FIRST)).isEqualTo(LeaseMargin.NONE);
-            client.arm(FIRST, new TimeLeft(SystemClock.INSTANCE.read(), lease), LONG_WD).orThrow();
-            TimeLeft longer = new TimeLeft(SystemClock.INSTANCE.read(), lease.plus(lease));
-            assertThat(backups.feed(FIRST, longer, LONG_WD).isGiven()).isFalse();
+    void everyServiceCanAskWhichIncarnationIsArmed() throws Exception {
+        try (GuardClient recovery = machine.connect(new GuardListener() {})) {
+            assertThat(recovery.isArmed(FIRST)).isFalse();
+            client.arm(FIRST, new TimeLeft(SystemClock.INSTANCE.read(), Duration.ofHours(1)), LONG_WD).orThrow();
 
-            assertThat(backups.leaseMargin(FIRST).left()).isStrictlyBetween(lease.dividedBy(2), lease);
-            assertThat(backups.leaseMargin(SECOND)).isEqualTo(LeaseMargin.NONE);
+            assertThat(recovery.isArmed(FIRST)).isTrue();
+            assertThat(recovery.isArmed(SECOND)).isFalse();
             client.giveUp(FIRST, "fenced").orThrow();
-            assertThat(backups.leaseMargin(FIRST)).isEqualTo(LeaseMargin.NONE);
+            assertThat(recovery.isArmed(FIRST)).isFalse();
         }
     }
 

@@ -19,6 +19,9 @@ public sealed interface FenceEvent extends NodeEvent {
         String by();
 
         Incarnation byIncarnation();
+
+        /** The witness clock of that incarnation from which on the order is not begun any more (F3); null before rules 4. */
+        Duration beginBy();
     }
 
     /**
@@ -33,6 +36,7 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param lastOffset offset of the newest heartbeat of the victim that was read
      * @param levels names of the levels to use, in this order
      * @param purpose why the power is cut
+     * @param beginBy see {@link PowerOrder#beginBy}
      */
     record FenceNode(
             String node,
@@ -43,11 +47,26 @@ public sealed interface FenceEvent extends NodeEvent {
             Incarnation byIncarnation,
             long lastOffset,
             List<String> levels,
-            CutPurpose purpose)
+            CutPurpose purpose,
+            Duration beginBy)
             implements PowerOrder {
 
         public FenceNode {
             levels = List.copyOf(levels);
+        }
+
+        /** As before rules 4. */
+        public FenceNode(
+                String node,
+                Incarnation incarnation,
+                String reason,
+                long order,
+                String by,
+                Incarnation byIncarnation,
+                long lastOffset,
+                List<String> levels,
+                CutPurpose purpose) {
+            this(node, incarnation, reason, order, by, byIncarnation, lastOffset, levels, purpose, null);
         }
 
         @Override
@@ -65,13 +84,26 @@ public sealed interface FenceEvent extends NodeEvent {
      * @param byIncarnation the incarnation of that node
      * @param levels names of the levels to switch on
      * @param reason why, for people
+     * @param beginBy see {@link PowerOrder#beginBy}
      */
     record PowerOnNode(
-            String node, long order, String by, Incarnation byIncarnation, List<String> levels, String reason)
+            String node,
+            long order,
+            String by,
+            Incarnation byIncarnation,
+            List<String> levels,
+            String reason,
+            Duration beginBy)
             implements PowerOrder {
 
         public PowerOnNode {
             levels = List.copyOf(levels);
+        }
+
+        /** As before rules 4. */
+        public PowerOnNode(
+                String node, long order, String by, Incarnation byIncarnation, List<String> levels, String reason) {
+            this(node, order, by, byIncarnation, levels, reason, null);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.holdfast.core.fence;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.node.Incarnation;
+import java.time.Duration;
 
 /** Whether a node carries out an order about the power of another (F3). It asks again before each run of an agent. */
 public final class CutRule {
@@ -14,7 +15,7 @@ public final class CutRule {
      *
      * @param node its name
      * @param incarnation its present incarnation; null between two
-     * @param leaseHeld whether it holds its lease
+     * @param leaseHeld whether its guard is armed, and the log has acknowledged it within {@code Timing.logPatience}
      * @param closed number of the newest order about the victim that it has finished or seen closed; 0 if none
      * @param victim incarnation of the victim's newest heartbeat that it has read; null if none
      * @param victimOffset offset of that heartbeat; -1 if none
@@ -33,6 +34,8 @@ public final class CutRule {
         NOT_ASKED("the order is for another node or incarnation"),
         CLOSED("the order is closed"),
         NO_LEASE("the node that was to switch holds no lease"),
+        LATE("the node that was to switch read the order too late"),
+        STOOD_STILL("the node that was to switch stood still meanwhile"),
         VICTIM_BEATS("the node sent a heartbeat after the order");
 
         private final String reason;
@@ -59,6 +62,15 @@ public final class CutRule {
             return Verdict.NO_LEASE;
         }
         return order instanceof FenceNode cut && beats(cut, facts) ? Verdict.VICTIM_BEATS : Verdict.CARRY_OUT;
+    }
+
+    /**
+     * Whether the order must not be begun any more. It may be withdrawn by now, and the power switched on again.
+     *
+     * @param clock the witness clock of the incarnation that was asked
+     */
+    public static boolean isLate(PowerOrder order, Duration clock) {
+        return order.beginBy() != null && clock.compareTo(order.beginBy()) >= 0;
     }
 
     /** A test and a cut by hand are about a node that beats: only a newer incarnation stops them. */

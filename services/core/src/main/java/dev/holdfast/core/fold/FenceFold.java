@@ -157,7 +157,7 @@ final class FenceFold {
 
     /**
      * F11. A node that has answered has killed its agents, but a device may act on what they sent until the longest time of the
-     * order has passed. One that has not answered may begin the order for as long as its lease lasts.
+     * order has passed. One that has not answered may begin the order until its {@code beginBy}.
      */
     private static Duration quietAt(ClusterState state, NodeState node, boolean answered) {
         CutOrder cut = node.fencing().cut();
@@ -165,7 +165,7 @@ final class FenceFold {
         Duration now = state.clock().now();
         return answered
                 ? Collections.max(List.of(now, cut.orderedAt().plus(longest)))
-                : now.plus(state.settings().timing().lease()).plus(longest);
+                : now.plus(state.settings().timing().logPatience()).plus(longest);
     }
 
     /** The proof is also a reading of "off": the level is void if this boot goes on. A test judges that itself. */

@@ -82,11 +82,19 @@ public record Timing(
         return lease.minus(beat).minus(feed).minus(drift);
     }
 
+    /** How long the log may acknowledge nothing before that is more than a failover of Kafka: the lease, or 6 s for profile rapid. */
+    public Duration logPatience() {
+        return isRapid() && lease.compareTo(QUICK.lease) < 0 ? QUICK.lease : lease;
+    }
+
     /**
      * How long a disk may take for a write before the log goes on without it: half of what the lease leaves beside {@link
-     * #LOG_FAILOVER}. Quick 1 s, fast 1.5 s, default 3 s, careful 8 s.
+     * #LOG_FAILOVER}. Quick 1 s, fast 1.5 s, default 3 s, careful 8 s. Profile rapid has 3 s, because its lease does not wait for a disk.
      */
     public Duration slowDisk() {
+        if (isRapid()) {
+            return DEFAULT.slowDisk();
+        }
         Duration half = lease.minus(LOG_FAILOVER).dividedBy(2);
         return half.compareTo(SHORTEST_SLOW_DISK) > 0 ? half : SHORTEST_SLOW_DISK;
     }

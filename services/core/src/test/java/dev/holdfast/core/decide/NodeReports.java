@@ -5,6 +5,9 @@ import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.probe.LifeSign;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.ServicesState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,14 @@ public final class NodeReports {
     public static void lacks(Cluster cluster, String node, Map<String, String> lacks) {
         Machine machine = cluster.machine(node);
         cluster.report(new ReadinessReport(node, machine.incarnation, machine.clock(cluster.world()), MEMORY, lacks));
+    }
+
+    /** From its next heartbeat on, the witness says that the node's guard has just asked it for a promise. */
+    public static void hears(Cluster cluster, String witness, String node) {
+        Machine asker = cluster.machine(node);
+        HeardGuard heard = new HeardGuard(
+                true, Duration.ZERO, ServicesState.RESTARTING, asker.incarnation, asker.clock(cluster.world()));
+        cluster.machine(witness).guard = new GuardReport(Map.of(node, heard), true, Map.of(), null);
     }
 
     public static void alive(Cluster cluster, LifeSign sign) {

@@ -244,12 +244,11 @@ public final class GuardClient implements AgentGuard {
                 .thenApply(answer -> map(answer, Reply.Status::status));
     }
 
-    /** None unless the guard answers, and is armed for that incarnation. */
-    public LeaseMargin leaseMargin(Incarnation incarnation) {
-        long askedAt = System.nanoTime();
+    /** False also if the guard does not answer. */
+    public boolean isArmed(Incarnation incarnation) {
         return status() instanceof Answer.Given<GuardStatus> given
-                ? LeaseMargin.of(given.value(), incarnation, Duration.ofNanos(System.nanoTime() - askedAt))
-                : LeaseMargin.NONE;
+                && given.value().state() == GuardStatus.State.ARMED
+                && given.value().incarnation().equals(incarnation);
     }
 
     /**

@@ -17,7 +17,6 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.fencing.FenceService;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
@@ -80,7 +79,7 @@ record Guests(
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
                 () -> log.nodes().values(),
-                () -> isArmed(guard, incarnation));
+                () -> guard.isArmed(incarnation));
         Producer<byte[], byte[]> reports = clients.reports("reports");
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
         RecoveryService service = new RecoveryService(
@@ -92,7 +91,7 @@ record Guests(
         // Alerts are sent by this service because no other may write that topic.
         TopicWriter<AlertReport> alertReports = new TopicWriter<>(TopicCatalogue.FENCE_REPORTS, reports, encoder());
         alerts.begin(incarnation, report -> alertReports.send(report.node(), report));
-        fencing.begin(new NodeFenceHost(config, folder, log, incarnation, guard, reports, encoder()));
+        fencing.begin(new NodeFenceHost(config, folder, log, incarnation, clock, guard, reports, encoder()));
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
@@ -125,12 +124,6 @@ record Guests(
         while (answer.refusal().filter(Refusal.NO_ANSWER::equals).isPresent() && !Thread.currentThread().isInterrupted()) {
             answer = guard.mayRun(incarnation, all);
         }
-    }
-
-    private static boolean isArmed(GuardClient guard, Incarnation incarnation) {
-        return guard.status() instanceof Answer.Given<GuardStatus> given
-                && given.value().state() == GuardStatus.State.ARMED
-                && given.value().incarnation().equals(incarnation);
     }
 
     private record Running(

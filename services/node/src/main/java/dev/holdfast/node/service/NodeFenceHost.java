@@ -6,6 +6,7 @@ import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.cluster.wire.Outcome;
 import dev.holdfast.cluster.wire.RequestClient;
+import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.OperatorCommand;
@@ -13,9 +14,13 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.fencing.FenceHost;
+import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.protocol.PromiseStatus;
+import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.Producer;
@@ -29,6 +34,7 @@ record NodeFenceHost(
         NodeFolder folder,
         DecisionWatch log,
         Incarnation incarnation,
+        WitnessClock witnessClock,
         GuardClient guard,
         Producer<byte[], byte[]> producer,
         RecordEncoder encoder)
@@ -43,7 +49,18 @@ record NodeFenceHost(
 
     @Override
     public boolean holdsLease() {
-        return guard.leaseMargin(incarnation).isHeld();
+        // An older guard knows no promises, and is never armed beyond the lease.
+        return guard.isArmed(incarnation)
+                && switch (guard.promises()) {
+                    case Answer.Given<PromiseStatus> given ->
+                        given.value().unacknowledged().compareTo(logPatience()) < 0;
+                    case Answer.Refused<PromiseStatus> refused -> refused.reason() == Refusal.INVALID;
+                };
+    }
+
+    @Override
+    public Duration clock() {
+        return witnessClock.now();
     }
 
     @Override

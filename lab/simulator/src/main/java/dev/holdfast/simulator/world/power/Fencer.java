@@ -90,6 +90,7 @@ public final class Fencer {
             CutRule.Verdict verdict = judge(order);
             if (verdict != CutRule.Verdict.NOT_ASKED
                     && verdict != CutRule.Verdict.CLOSED
+                    && !CutRule.isLate(order, life.machine.clock.witness())
                     && underWay.add(order.order())) {
                 switch (order) {
                     case FenceNode cut -> new Cutting(this, cut, named(cut.node(), cut.levels())).begin();

@@ -252,9 +252,12 @@ final class FenceTests {
         }
     }
 
-    /** No node was suspect when the power was cut. */
+    /** No node was suspect when the power was cut. The verdict waits for one whose guard is heard: it may only restart. */
     private boolean anotherFellSilent() {
-        Optional<String> other = others().filter(each -> each.liveness() == SUSPECT)
+        List<NodeState> suspects =
+                others().filter(each -> each.liveness() == SUSPECT).toList();
+        Optional<String> other = suspects.stream()
+                .filter(each -> !PowerCuts.isHeard(state, each))
                 .map(NodeState::name)
                 .findFirst();
         other.ifPresent(silent -> refute(
@@ -271,7 +274,7 @@ final class FenceTests {
                                 silent,
                                 name,
                                 level.device())));
-        return other.isPresent();
+        return !suspects.isEmpty();
     }
 
     private Stream<NodeState> others() {

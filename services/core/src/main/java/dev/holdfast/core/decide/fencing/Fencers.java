@@ -6,6 +6,7 @@ import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
@@ -53,6 +54,16 @@ final class Fencers {
         return reading != null
                 && reading.power() != Power.UNKNOWN
                 && !PowerRules.passed(state, reading.loggedAt(), LevelState.FRESH_FOR);
+    }
+
+    /**
+     * F3. An incarnation outlives a gap in its lease by the log, and may then read an order before its withdrawal. So the order
+     * ends by that node's own clock, counted from a heartbeat that it sent before. F11 waits as long.
+     */
+    static Duration beginBy(ClusterState state, NodeState fencer) {
+        return state.hasRules(RulesVersion.V4)
+                ? fencer.sentAt().plus(state.settings().timing().logPatience())
+                : null;
     }
 
     /** Why no answer is expected any more from the node that was asked then; null while one is. */

@@ -98,7 +98,8 @@ final class PowerCuts {
                         by.incarnation(),
                         node.lastOffset(),
                         PowerRules.names(levels),
-                        purpose)));
+                        purpose,
+                        Fencers.beginBy(turn.state(), by))));
         return fencer.isPresent();
     }
 
@@ -156,7 +157,7 @@ final class PowerCuts {
             return Reason.of("already-fenced", "%s is already fenced", node.name());
         }
         if (cut.purpose() == CutPurpose.FAILURE
-                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset())) {
+                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset() || isHeard(state, node))) {
             return Reason.of("heard-again", "%s was heard from again", node.name());
         }
         Duration limit = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
@@ -173,7 +174,8 @@ final class PowerCuts {
         if (answered.purpose() != CutPurpose.TEST
                 && turn.state().frozen() == null
                 && answered.incarnation().equals(node.incarnation())
-                && node.lastOffset() <= off.provenAtOffset()) {
+                && node.lastOffset() <= off.provenAtOffset()
+                && !isHeard(turn.state(), node)) {
             Fencing.fence(turn, node, Rule.POWER_OFF, List.of(), Reason.of("power-read-off", "%s", off.proof()));
         }
     }
@@ -220,6 +222,7 @@ final class PowerCuts {
                 && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
                 && isSilentFor(state, node, patience)
+                && !isHeard(state, node)
                 && !state.guestsOn(node.name()).isEmpty();
         List<FenceLevel> levels = due ? usable(state, node) : List.of();
         if (!levels.isEmpty()) {
@@ -249,6 +252,11 @@ final class PowerCuts {
         Predicate<NodeState> hearsNoGuard = witness -> PromiseRules.hasNotHeard(witness, node.name(), patience);
         return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
                 && Testimony.provenBy(state, node, patience, hearsNoGuard) >= Majority.WITNESSES;
+    }
+
+    /** A node whose guard asks for promises has power, and its guests run. */
+    static boolean isHeard(ClusterState state, NodeState node) {
+        return !PromiseRules.hearing(state, node.name()).isEmpty();
     }
 
     private static List<CutOrder> tries(NodeState node, CutPurpose purpose) {

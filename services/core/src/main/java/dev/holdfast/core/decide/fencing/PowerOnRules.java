@@ -185,7 +185,8 @@ final class PowerOnRules {
                                     by.name(),
                                     by.incarnation(),
                                     PowerRules.names(levels),
-                                    text)));
+                                    text,
+                                    Fencers.beginBy(state, by))));
         }
     }
 

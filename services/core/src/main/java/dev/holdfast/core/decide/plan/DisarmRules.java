@@ -121,7 +121,7 @@ final class DisarmRules {
                     && PlanRules.hasPassed(state, disarming.until(), nextProbes(state))) {
                 finish(turn);
             }
-        } else if (passed.compareTo(state.settings().timing().lease()) > 0
+        } else if (passed.compareTo(state.settings().timing().logPatience()) > 0
                 && PlanRules.hasPassed(state, disarming.until(), CALM.negated())) {
             postpone(
                     turn,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Devices;
 import dev.holdfast.core.decide.Guests;
+import dev.holdfast.core.decide.NodeReports;
 import dev.holdfast.core.decide.RoleHolders;
 import dev.holdfast.core.event.FenceEvent.FenceCheckOrdered;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
@@ -146,6 +147,20 @@ class FenceTestsTest {
         switchOn();
 
         assertThat(result()).isEqualTo("c fell silent, not a: outlet 4 of 10.77.9.20 belongs to c. Switched on again");
+    }
+
+    @Test
+    void anotherNodeWhoseGuardIsHeardHasNotLostItsPower() {
+        untilOrdered();
+        NodeReports.hears(cluster, "b", "c");
+        cluster.crashUntilSuspect("c");
+        devices.prove();
+        cluster.machine("c").up = true;
+        cluster.crash("a");
+        switchOn();
+        cluster.reboot("a");
+
+        assertThat(pdu().isTested()).isTrue();
     }
 
     @Test

@@ -9,12 +9,17 @@ import dev.holdfast.core.decide.NodeReports;
 import dev.holdfast.core.event.Cause;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.FencingWithdrawn;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Liveness;
 import java.time.Duration;
@@ -125,6 +130,48 @@ class FencingRuleTest {
         assertThat(cluster.state().settings()).isEqualTo(next);
         assertThat(cluster.events(FenceNode.class)).isEmpty();
         assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.FENCED);
+    }
+
+    @Test
+    void f3AnOrderSaysByTheClockOfItsNodeUntilWhenItMayBeBegun() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        Devices devices = tested();
+
+        FenceNode order = ordered(devices);
+
+        Duration now = cluster.machine(order.by()).clock(cluster.world());
+        assertThat(CutRule.isLate(order, now.plusSeconds(5))).isFalse();
+        assertThat(CutRule.isLate(order, now.plus(Cluster.TIMING.lease()))).isTrue();
+        devices.prove();
+        assertThat(devices.await(FenceEvent.PowerOnNode.class).beginBy()).isGreaterThan(order.beginBy());
+    }
+
+    @Test
+    void f5AGuardThatIsHeardAgainClosesTheOrderAndNoOtherFollows() {
+        Devices devices = tested();
+        ordered(devices);
+
+        NodeReports.hears(cluster, "c", "a");
+        cluster.beatsFor(Duration.ofSeconds(2));
+        devices.prove();
+
+        assertThat(cluster.events(FenceNode.class)).hasSize(1);
+        assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
+    }
+
+    @Test
+    void f5AProofFencesNoNodeWhileItsGuardIsHeard() {
+        Devices devices = tested();
+        cluster.ask(new OperatorCommand.CutPower("a", true));
+        NodeReports.hears(cluster, "c", "a");
+        cluster.crashUntilSuspect("a");
+
+        devices.prove();
+        assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
+
+        cluster.machine("c").guard = null;
+        cluster.beatsFor(Cluster.TIMING.beat());
+        assertThat(cluster.last(NodeEvent.NodeFenced.class).proof()).startsWith("power read off");
     }
 
     @Test
