@@ -2,9 +2,9 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.guard.WatchdogState;
-import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
 
 /** How decisions and heartbeats change what is known about a watchdog device. */
 public final class WatchdogFold {
@@ -26,10 +26,10 @@ public final class WatchdogFold {
         return state.withNode(node.withWatchdog(after));
     }
 
-    /** Soft state: a node under test sent that heartbeat while it did not feed its device. */
-    public static ClusterState unfed(ClusterState state, Heartbeat beat) {
-        NodeState node = state.node(beat.node());
+    /** Soft state: a node under test was heard at that time of its clock while it did not feed its device. */
+    public static ClusterState unfed(ClusterState state, String name, Duration at, Duration wd) {
+        NodeState node = state.node(name);
         return state.withNode(
-                node.withWatchdog(node.watchdog().with(node.watchdog().trial().heard(beat.sentAt(), beat.wd()))));
+                node.withWatchdog(node.watchdog().with(node.watchdog().trial().heard(at, wd))));
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.roles.GapState;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.roles.RoleState;
@@ -9,7 +10,7 @@ import java.time.Duration;
 /** What a heartbeat makes known of the leading roles, and of how long its node waited for the log. Soft state. */
 public final class RoleObservation {
 
-    /** A voter that lost its lease and joins later than this was without a quorum: no lease is meant to outlast that. */
+    /** A voter that the log did not acknowledge for longer was without a quorum: no lease is meant to outlast that. */
     private static final Duration LONGEST_FAILOVER = Duration.ofSeconds(30);
 
     private RoleObservation() {}
@@ -35,7 +36,10 @@ public final class RoleObservation {
             boolean mayBeLost = other.liveness() == Liveness.LIVE || other.liveness() == Liveness.SUSPECT;
             if (mayBeLost && other.roles() != null && before.roles() != null && !voter.equals(beat.node())) {
                 GapState gaps = other.roles().gaps();
-                next = gaps(next, voter, joins ? afterJoin(gaps, before, beat) : afterWait(gaps, known.gaps(), beat));
+                next = gaps(
+                        next,
+                        voter,
+                        joins ? afterJoin(gaps, before, beat) : afterWait(state, gaps, known.gaps(), beat));
             }
         }
         return next;
@@ -56,8 +60,13 @@ public final class RoleObservation {
     }
 
     /** Heartbeats that are written into a stall all quote the same acknowledgement; the first with a newer one ends the wait. */
-    private static GapState afterWait(GapState subject, GapState witness, Heartbeat beat) {
+    private static GapState afterWait(ClusterState state, GapState subject, GapState witness, Heartbeat beat) {
         Duration waited = beat.sentAt().minus(witness.ackedAt());
+        boolean wasResumed = beat.ackedSeq() < witness.ackedSeq();
+        boolean wasWithoutQuorum = subject.announcedUntil() == null && waited.compareTo(LONGEST_FAILOVER) > 0;
+        if ((wasResumed || wasWithoutQuorum) && state.hasRules(RulesVersion.V4)) {
+            return subject.spoilt();
+        }
         return beat.ackedSeq() > witness.ackedSeq() ? subject.othersWaited(waited) : subject;
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.fencing;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.FencingChangeRule;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.VoterSync;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.Event;
@@ -19,6 +20,7 @@ import dev.holdfast.core.guard.WatchdogVerdict;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -80,14 +82,33 @@ public final class WatchdogRules {
     public static void run(Turn turn) {
         if (turn.input().body() instanceof Heartbeat beat
                 && saysNotFed(turn.state().node(beat.node()), beat)) {
-            turn.observe(state -> WatchdogFold.unfed(state, beat));
+            turn.observe(state -> WatchdogFold.unfed(state, beat.node(), beat.sentAt(), beat.wd()));
         }
         for (NodeState node : turn.state().nodes().values()) {
-            WatchdogTrial trial = trialOf(node);
-            if (trial != null) {
-                step(turn, node, trial);
+            if (trialOf(node) != null) {
+                followGuard(turn, node);
+                NodeState now = turn.state().node(node.name());
+                step(turn, now, trialOf(now));
             }
         }
+    }
+
+    /** A machine whose guard asks for promises is not reset yet, though its heartbeats may have ended. */
+    private static void followGuard(Turn turn, NodeState node) {
+        if (isMeasured(turn.state(), node)) {
+            Duration heardAt = PromiseRules.lastHeardAt(turn.state(), node);
+            if (heardAt.compareTo(trialOf(node).unfed().last()) > 0) {
+                turn.observe(state -> WatchdogFold.unfed(
+                        state, node.name(), heardAt, trialOf(node).unfed().wd()));
+            }
+        }
+    }
+
+    private static boolean isMeasured(ClusterState state, NodeState node) {
+        WatchdogTrial trial = trialOf(node);
+        return state.hasRules(RulesVersion.V4)
+                && trial.unfed() != null
+                && node.incarnation().equals(trial.incarnation());
     }
 
     private static Reason refusalOf(ClusterState state, NodeState node) {

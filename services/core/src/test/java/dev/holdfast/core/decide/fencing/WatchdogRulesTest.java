@@ -3,6 +3,8 @@ package dev.holdfast.core.decide.fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.decide.Machine;
+import dev.holdfast.core.decide.NodeReports;
 import dev.holdfast.core.decide.RoleHolders;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.WatchdogEvent.WatchdogJudged;
@@ -10,6 +12,8 @@ import dev.holdfast.core.event.WatchdogEvent.WatchdogTestBegun;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Observation;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test of a watchdog device, with wd 3 s and margin 1 s. The guest db runs on a. */
 class WatchdogRulesTest {
@@ -121,6 +126,25 @@ class WatchdogRulesTest {
         cluster.restart("b");
 
         assertAbandoned("restarted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateResetIsNotHiddenByServicesThatEndedInTime(boolean resumed) {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        unfedFor(Duration.ofSeconds(3));
+        Machine tested = cluster.machine("b");
+        tested.guardKind = DEVICE;
+        tested.up = resumed;
+        cluster.beatsFor(Duration.ofSeconds(3));
+        if (!resumed) {
+            NodeReports.hears(cluster, "a", "b");
+            cluster.beatsFor(Cluster.TIMING.beat());
+        }
+
+        reboot();
+
+        assertThat(cluster.node("b").watchdog().verdict().passed()).isFalse();
     }
 
     @Test

@@ -13,12 +13,16 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What counts as a gap of the log, and the lease of profile quick that follows from it. */
 class GapRulesTest {
@@ -149,6 +153,30 @@ class GapRulesTest {
         stall("a", ofSeconds(60));
         cluster.restart("b");
         cluster.restart("c");
+        fencedAndBack("a");
+
+        assertThat(GapRules.losses(cluster.state())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 1", "600, 0"})
+    void anOutageThatTheOthersOutliveOnPromisesIsNoFailover(int seconds, int losses) {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        RoleHolders.are(cluster, "a", "a");
+
+        lose("a", ofSeconds(seconds));
+
+        assertThat(GapRules.losses(cluster.state())).hasSize(losses);
+    }
+
+    @Test
+    void theTimeInWhichAWitnessRestartedIsNoGap() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        RoleHolders.are(cluster, "a", "a");
+
+        stall("a", ofSeconds(20));
+        cluster.machine("b").ackedSeq = 0;
+        cluster.machine("b").acked = -1;
         fencedAndBack("a");
 
         assertThat(GapRules.losses(cluster.state())).isEmpty();
