@@ -77,8 +77,9 @@ final class HostOrders {
         Order order = orderOf(plans, allowed);
         looks = order != null && order.id().equals(seen) ? looks + 1 : 1;
         boolean isReboot = order != null && order.isReboot();
-        if (isReboot && looks == LOOKS && !canBeSpared) {
-            looks--;
+        if (isReboot && looks <= LOOKS && !canBeSpared) {
+            // The first news after a cut may be old, and the order taken back since.
+            looks = 1;
         }
         awaitsReboot = isReboot && looks < LOOKS;
         seen = order == null ? "" : order.id();
@@ -92,6 +93,11 @@ final class HostOrders {
                 end(order, failed.getMessage());
             }
         }
+    }
+
+    /** This process has stood still. An order that is not begun may be taken back, which it has yet to read. */
+    void lookAnew() {
+        looks = looks < LOOKS ? 0 : looks;
     }
 
     private Order orderOf(Plans plans, HostFile allowed) {

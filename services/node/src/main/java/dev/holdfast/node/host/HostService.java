@@ -29,6 +29,7 @@ public final class HostService implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
     private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Duration STOOD_STILL = Duration.ofSeconds(3);
     private static final int READS_EVERY = 5;
     private static final int MEASURES_EVERY = 60;
 
@@ -45,6 +46,7 @@ public final class HostService implements AutoCloseable {
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
     private final Thread thread;
     private HostFile allowed = HostFile.NONE;
+    private UpsReading lastReading = UpsReading.NONE;
     private UpsReading ups = UpsReading.NONE;
     private String ofUps;
     private String mistake;
@@ -84,7 +86,11 @@ public final class HostService implements AutoCloseable {
             }
             for (long turn = 0; ; turn++) {
                 turn(turn);
+                long asleepAt = System.nanoTime();
                 Thread.sleep(TURN);
+                if (System.nanoTime() - asleepAt > STOOD_STILL.toNanos()) {
+                    orders.lookAnew();
+                }
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -117,7 +123,9 @@ public final class HostService implements AutoCloseable {
             allowed = HostFile.NONE;
             mistake = unusable.getMessage();
         }
-        ups = ofUps == null ? UpsReading.NONE : UpsReading.ask(ofUps);
+        UpsReading reading = ofUps == null ? UpsReading.NONE : UpsReading.ask(ofUps);
+        ups = reading.confirmedBy(lastReading);
+        lastReading = reading;
     }
 
     private void report(long turn) throws ExecutionException, InterruptedException, TimeoutException {

@@ -13,10 +13,11 @@ import java.util.Optional;
  *
  * @param runtime null unless it runs on battery, and knows for how long
  * @param problem why it does not answer; null if it does
+ * @param isForced whether it is low by an order (FSD), not by a measurement
  */
-record UpsReading(UpsStatus status, Duration runtime, String problem) {
+record UpsReading(UpsStatus status, Duration runtime, String problem, boolean isForced) {
 
-    static final UpsReading NONE = new UpsReading(UpsStatus.NONE, null, null);
+    static final UpsReading NONE = new UpsReading(UpsStatus.NONE, null, null, false);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(4);
 
@@ -37,7 +38,7 @@ record UpsReading(UpsStatus status, Duration runtime, String problem) {
         List<String> flags = List.of(value(variables, "ups.status").orElse("").split(" +"));
         boolean isOnBattery = flags.contains("OB") && !flags.contains("CAL");
         if (flags.contains("FSD") || isOnBattery && flags.contains("LB")) {
-            return new UpsReading(UpsStatus.LOW, null, null);
+            return new UpsReading(UpsStatus.LOW, null, null, flags.contains("FSD"));
         }
         if (isOnBattery) {
             // Some say 0 when they do not know.
@@ -47,15 +48,29 @@ record UpsReading(UpsStatus status, Duration runtime, String problem) {
                             .filter(text -> text.matches("[1-9]\\d{0,8}(\\.\\d*)?"))
                             .map(text -> Duration.ofSeconds((long) Double.parseDouble(text)))
                             .orElse(null),
-                    null);
+                    null,
+                    false);
         }
         return Collections.disjoint(flags, List.of("OL", "CAL", "BYPASS"))
                 ? silent("its status is '" + String.join(" ", flags) + "'")
-                : new UpsReading(UpsStatus.ONLINE, null, null);
+                : new UpsReading(UpsStatus.ONLINE, null, null, false);
+    }
+
+    /**
+     * What this reading and the one before it agree on. A battery that was low once counts as low until the power returns, and
+     * many show a short runtime for a moment when they take the load.
+     */
+    UpsReading confirmedBy(UpsReading before) {
+        if (!status.isOnBattery() || isForced || status == UpsStatus.LOW && before.status == UpsStatus.LOW) {
+            return this;
+        }
+        Duration longer =
+                runtime == null || before.runtime == null ? null : Collections.max(List.of(runtime, before.runtime));
+        return new UpsReading(UpsStatus.BATTERY, longer, null, false);
     }
 
     private static UpsReading silent(String why) {
-        return new UpsReading(UpsStatus.SILENT, null, "its UPS does not answer: " + why);
+        return new UpsReading(UpsStatus.SILENT, null, "its UPS does not answer: " + why, false);
     }
 
     private static Optional<String> value(String lines, String name) {

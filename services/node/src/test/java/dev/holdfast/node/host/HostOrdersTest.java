@@ -48,6 +48,23 @@ class HostOrdersTest {
     }
 
     @Test
+    void aHostThatStoodStillDoesNotGoOffBeforeItHasReadTheNews() throws Exception {
+        NodeFolder folder = new NodeFolder(root);
+        Files.createDirectories(folder.run());
+        Plans stopped = Plans.NONE.with(
+                Plans::stop,
+                new ClusterStop("ann", true, false, true, ClusterStop.Stage.STOPPED, Duration.ZERO, Map.of("a", 1L)));
+        HostOrders orders = new HostOrders("a", new Incarnation(1, 1), folder);
+        orders.look(stopped, HostFile.NONE, false);
+        orders.look(stopped, HostFile.NONE, false);
+
+        orders.lookAnew();
+        orders.look(stopped, HostFile.NONE, false);
+
+        assertThat(folder.run().resolve("last-host-order")).doesNotExist();
+    }
+
+    @Test
     @Timeout(60)
     void aRebootWaitsUntilTheLogAnswersAndTheOthersAreLive() throws Exception {
         NodeFolder folder = new NodeFolder(root);
@@ -77,6 +94,11 @@ class HostOrdersTest {
 
         check.acknowledged(7);
         orders.look(ordered, allowed, check.passes(live, 8));
+        assertThat(orders.awaitsReboot())
+                .as("the first news after a cut may be old")
+                .isTrue();
+        check.acknowledged(8);
+        orders.look(ordered, allowed, check.passes(live, 9));
         assertThat(orders.awaitsReboot()).isFalse();
         while (orders.outcome().failure() == null) {
             Thread.sleep(10);

@@ -25,4 +25,26 @@ class UpsReadingTest {
                 .extracting("status", "runtime")
                 .containsExactly(status, left);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OB, 900, OB LB, 900, BATTERY,",
+        "OL, 900, OB LB, 900, BATTERY,",
+        "OB LB, 900, OB LB, 900, LOW,",
+        "OL, 900, FSD OL, 900, LOW,",
+        "OL, 900, OB, 20, BATTERY,",
+        "OB, 900, OB, 20, BATTERY, PT15M",
+        "OB, 30, OB, 20, BATTERY, PT30S",
+        "OB LB, 20, OL, 20, ONLINE,"
+    })
+    void oneReadingMakesNoBatteryLow(
+            String first, int firstLeft, String next, int nextLeft, UpsStatus status, Duration left) {
+        assertThat(reading(next, nextLeft).confirmedBy(reading(first, firstLeft)))
+                .extracting("status", "runtime")
+                .containsExactly(status, left);
+    }
+
+    private static UpsReading reading(String flags, int runtime) {
+        return UpsReading.parse("battery.runtime: " + runtime + "\nups.status: " + flags + "\n");
+    }
 }

@@ -49,6 +49,7 @@ public final class PlanRules {
             return;
         }
         DisarmRules.step(turn, now.minus(before));
+        UpsRules.discountStall(turn, now.minus(before));
         UpsRules.step(turn);
         StopRules.step(turn);
         RebootRules.step(turn);

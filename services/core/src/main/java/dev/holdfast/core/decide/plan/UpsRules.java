@@ -6,6 +6,7 @@ import dev.holdfast.core.decide.placement.GuestOrdering;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.Plans;
@@ -28,6 +29,9 @@ final class UpsRules {
 
     /** By then other hosts on the same UPS have noticed too, and the cluster stops instead. */
     private static final Duration ALONE_AFTER = Duration.ofSeconds(20);
+
+    /** The clock moves in steps of about a second, unless the log stood still. */
+    private static final Duration STALL = Duration.ofSeconds(5);
 
     private UpsRules() {}
 
@@ -53,6 +57,25 @@ final class UpsRules {
                 })
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+    }
+
+    /** The power may have returned while the log stood still, and that report may still be on its way. */
+    static void discountStall(Turn turn, Duration passed) {
+        if (passed.compareTo(STALL) <= 0 || !turn.state().hasRules(RulesVersion.V4)) {
+            return;
+        }
+        turn.state().plans().hosts().forEach((node, host) -> {
+            if (host.facts().ups().isOnBattery()) {
+                turn.decide(
+                        Rule.OWN_REPORT,
+                        Reason.of(
+                                "battery-time-discounted",
+                                "the log stood still; that time does not count for the UPS of %s",
+                                node),
+                        text -> new PlanEvent.HostChanged(
+                                node, host.with(HostState::since, host.since().plus(passed)), text));
+            }
+        });
     }
 
     static void step(Turn turn) {

@@ -12,7 +12,9 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.ClusterStop;
@@ -59,6 +61,27 @@ class PlannedWaitsTest {
         assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
                         .findings())
                 .anySatisfy(found -> assertThat(found.says()).contains("The UPS of a", "did not go off"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ONLINE, false", "LOW, true"})
+    void aStallOfTheLogDoesNotCountAsTimeOnALowBattery(UpsStatus afterwards, boolean stops) {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.beatsFor(Duration.ofSeconds(2));
+        allSay(UpsStatus.LOW);
+        cluster.silenceFor(Duration.ofMinutes(1));
+        cluster.beatsFor(Duration.ofSeconds(2));
+
+        allSay(afterwards);
+        cluster.beatsFor(Duration.ofSeconds(13));
+
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).hasSize(stops ? 1 : 0);
+    }
+
+    private void allSay(UpsStatus ups) {
+        HostFacts facts = new HostFacts(new Usage(1000, 1L << 30), false, false, List.of(), ups, null);
+        cluster.machines.forEach((name, machine) ->
+                cluster.report(new HostReport(name, machine.incarnation, facts, null, Map.of(), 0, null)));
     }
 
     @Test
