@@ -120,6 +120,7 @@ public final class Corrections {
         ClusterState state = turn.state();
         String node = Affinity.place(guest);
         Reason broken = broken(state, guest, node);
+        boolean onlyLive = broken == null && Migrations.goesOnlyLive(state, guest);
         Candidates.of(state, guest, node).ranked().stream()
                 .filter(other -> broken != null || other.equals(guest.plan().home()))
                 .filter(other ->
@@ -129,6 +130,6 @@ public final class Corrections {
                         Rule.PLACEMENT,
                         broken != null ? broken : Reason.of("back-after-drain", "it ran there before the drain"),
                         text -> new GuestEvent.MoveBegun(
-                                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, false, 0, text, false))));
+                                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, false, 0, text, onlyLive))));
     }
 }

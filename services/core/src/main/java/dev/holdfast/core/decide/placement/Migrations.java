@@ -45,6 +45,13 @@ public final class Migrations {
                 && !guest.isDamagedOn(runner.node());
     }
 
+    /** Whether a move that nothing forces goes live or not at all: nobody expects a restart of a machine that can migrate. */
+    static boolean goesOnlyLive(ClusterState state, GuestState guest) {
+        return state.hasRules(RulesVersion.V4)
+                && guest.phase() instanceof GuestPhase.Running running
+                && canMigrate(state, guest, running.runner());
+    }
+
     /** Why a machine that could migrate live must not. Cables may be pulled, and its writes would wait for the log (rule M2). */
     public static Optional<Reason> refusal(ClusterState state, GuestState guest, Runner runner) {
         return state.hasRules(RulesVersion.V4) && state.settings().disarmed() && canMigrate(state, guest, runner)

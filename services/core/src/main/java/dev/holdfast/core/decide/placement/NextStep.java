@@ -306,6 +306,13 @@ public final class NextStep {
         if (Migrations.isPossible(turn.state(), guest, runner)) {
             return Migrations.begin(turn, guest, runner, target);
         }
+        if (move.onlyLive() && turn.state().hasRules(RulesVersion.V4)) {
+            turn.decide(
+                    Rule.PLACEMENT,
+                    Reason.of("not-live-any-more", "it cannot migrate live now"),
+                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+            return true;
+        }
         if (guest.surplus().containsKey(target) && guest.mayRunOn(target)) {
             return false;
         }
@@ -371,7 +378,8 @@ public final class NextStep {
         if (home == null) {
             return false;
         }
-        turn.decide(Rule.PLACEMENT, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.FAILBACK, home)));
+        turn.decide(Rule.PLACEMENT, new GuestEvent.MoveBegun(
+                guest.name(), new Move(Move.Purpose.FAILBACK, home, false, 0, null, Migrations.goesOnlyLive(state, guest))));
         return true;
     }
 }
