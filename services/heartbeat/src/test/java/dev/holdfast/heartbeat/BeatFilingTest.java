@@ -7,6 +7,7 @@ import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.node.Incarnation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,27 @@ class BeatFilingTest {
             acknowledged = firstAfterCut;
             filing.look();
             assertThat(file.read().of("a")).contains(firstAfterCut);
+        }
+    }
+
+    @Test
+    void aDiskWithoutRoomForgetsItsHeartbeatsUntilItHasRoomAgain(@TempDir Path folder) throws IOException {
+        BeatsFile file = new BeatsFile(folder);
+        try (BeatFiling filing = new BeatFiling("a", file, () -> Optional.of(acknowledged), () -> 0, new SeenBeats())) {
+            filing.look();
+            String draft = ".beats." + ProcessHandle.current().pid() + "-"
+                    + Thread.currentThread().threadId() + ".next";
+            Path inTheWay = Files.createDirectories(folder.resolve(draft).resolve("full"));
+            acknowledged = new KnownBeat(LIFE, 5000, 9000);
+
+            filing.look();
+            assertThat(file.read().of("a"))
+                    .as("an old one would prove that the disk went back")
+                    .isEmpty();
+
+            Files.delete(inTheWay);
+            filing.look();
+            assertThat(file.read().of("a")).contains(acknowledged);
         }
     }
 

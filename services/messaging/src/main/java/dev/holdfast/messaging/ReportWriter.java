@@ -104,6 +104,7 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
     }
 
     private void send(T report) throws InterruptedException {
+        boolean warned = false;
         while (!closing) {
             try {
                 topic.send(key.apply(report), report).get();
@@ -114,7 +115,10 @@ public final class ReportWriter<T extends Message> implements AutoCloseable {
                 LOG.error("report dropped: {}: {}", report.summary(), unwritable.getMessage());
                 return;
             } catch (ExecutionException | RuntimeException failed) {
-                LOG.warn("report not written yet, retrying: {}: {}", report.summary(), failed.toString());
+                if (!warned) {
+                    LOG.warn("report not written yet, retrying: {}: {}", report.summary(), failed.toString());
+                }
+                warned = true;
                 Thread.sleep(RETRY);
             }
         }

@@ -23,6 +23,7 @@ import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.recovery.GuestVolumes.Problem;
 import dev.holdfast.recovery.machine.MachineRun;
+import dev.holdfast.recovery.probe.NodeSigns;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
 import java.io.IOException;
@@ -68,6 +69,7 @@ final class GuestWorker implements AutoCloseable {
 
     private ProbeLoop probing;
     private StartedProgram program;
+    private long mainPid;
     private volatile RunWatch watch;
     private final ReturnPace returns = new ReturnPace();
     /** When the run that was probed last had answered last, by System.nanoTime; null if it never did. */
@@ -224,6 +226,7 @@ final class GuestWorker implements AutoCloseable {
 
     private void started(StartGuest order, long pid) {
         program = StartedProgram.of(order, node);
+        mainPid = pid;
         GuestReport report = duty.started(order, pid);
         if (program.runs().isDone()) {
             runs(order, report);
@@ -261,6 +264,7 @@ final class GuestWorker implements AutoCloseable {
         alive = false;
         probing = new ProbeLoop(
                 guest, probe, new PauseLog(node.run(), guest, order.epoch()),
+                program instanceof MachineRun ? NodeSigns.ofMachine(guard::isOnPromises) : NodeSigns.ofProgram(guard::isOnPromises, mainPid),
                 program instanceof MachineRun machine ? machine : null, news -> health(order, news));
         if (order.newVolume()) {
             noteFirstStart(order.spec().storageName());

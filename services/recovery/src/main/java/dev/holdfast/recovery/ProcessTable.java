@@ -4,6 +4,7 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
@@ -17,6 +18,9 @@ interface ProcessTable {
     Answer<Exit> stop(String guest, long epoch, Duration grace);
 
     Answer<List<GuestView>> list();
+
+    /** Whether the log is away, so that only promises keep these processes alive. */
+    boolean isOnPromises();
 
     /** The table that the guard process keeps. */
     record OfGuard(GuardClient guard) implements ProcessTable {
@@ -34,6 +38,12 @@ interface ProcessTable {
         @Override
         public Answer<List<GuestView>> list() {
             return guard.list();
+        }
+
+        @Override
+        public boolean isOnPromises() {
+            return guard.promises() instanceof Answer.Given<PromiseStatus> given
+                    && given.value().onPromises();
         }
     }
 }

@@ -196,9 +196,13 @@ public final class RecoveryService implements AutoCloseable {
                 guest, name -> new GuestWorker(name, facts, guard, floors, running, this::file, clock));
     }
 
-    /** A check of a volume is repeated, so only its newest report needs to wait for the log. */
-    private static Optional<String> subjectOf(GuestReport report) {
-        return report instanceof GuestReport.VolumeChecked ? Optional.of(report.guest()) : Optional.empty();
+    /** Checks and probes go on while the log is away, and only the newest report of each kind is still true. */
+    static Optional<?> subjectOf(GuestReport report) {
+        return switch (report) {
+            case GuestReport.VolumeChecked _, GuestReport.GuestHealth _, GuestReport.GuestAlive _ ->
+                Optional.of(List.of(report.getClass(), report.guest()));
+            default -> Optional.empty();
+        };
     }
 
     private void file(GuestReport report) {

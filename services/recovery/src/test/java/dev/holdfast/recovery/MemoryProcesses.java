@@ -52,6 +52,11 @@ final class MemoryProcesses implements ProcessTable {
     }
 
     @Override
+    public boolean isOnPromises() {
+        return false;
+    }
+
+    @Override
     public Answer<List<GuestView>> list() {
         return refusal == null ? new Answer.Given<>(List.copyOf(alive)) : new Answer.Refused<>(refusal, "refused");
     }

@@ -3,7 +3,9 @@ package dev.holdfast.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.agent.RunningGuests;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
@@ -12,6 +14,10 @@ import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.RecordDecoder;
+import dev.holdfast.messaging.RecordEncoder;
+import dev.holdfast.messaging.ReportWriter;
+import dev.holdfast.messaging.Source;
+import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.DataInputStream;
@@ -22,9 +28,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +40,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +73,28 @@ class RecoveryServiceTest {
 
             assertThat(checkedIn.await(20, TimeUnit.SECONDS)).isTrue();
         }
+    }
+
+    @Test
+    void aGuestThatComesAndGoesWhileTheLogIsAwayIsReportedAsItIsInTheEnd() throws Exception {
+        MockProducer<byte[], byte[]> away = new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
+        RecordEncoder encoder = new RecordEncoder(Codecs.derivingIds(), new Source("demo", "a", "recovery"), InstantSource.system());
+        try (ReportWriter<GuestReport> reports = new ReportWriter<>(
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, away, encoder), GuestReport::guest, RecoveryService::subjectOf, "test")) {
+            reports.file(new GuestReport.GuestStarted("db", 1, "a", LIFE, Duration.ZERO, 1));
+            for (int round = 0; round < 10_000; round++) {
+                reports.file(new GuestReport.GuestAlive("db", 1, "a", LIFE, Duration.ZERO, LifeSign.WORKS, ""));
+                reports.file(new GuestReport.GuestHealth("db", 1, "a", LIFE, Duration.ZERO, false, "silent"));
+                reports.file(new GuestReport.GuestHealth("db", 1, "a", LIFE, Duration.ZERO, true, "answered"));
+            }
+            while (!reports.isDone()) {
+                away.completeNext();
+                Thread.sleep(1);
+            }
+        }
+
+        assertThat(away.history()).hasSize(3);
+        assertThat(new String(away.history().getLast().value(), StandardCharsets.ISO_8859_1)).contains("answered");
     }
 
     private NodeFacts node() {

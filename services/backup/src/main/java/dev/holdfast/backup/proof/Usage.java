@@ -1,20 +1,19 @@
 package dev.holdfast.backup.proof;
 
 import dev.holdfast.host.process.ProcessEntry;
+import dev.holdfast.host.process.WaitMeter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** What the processes of a copy take of the node, and how long the node has kept them waiting (proc(5)). */
 final class Usage {
 
-    private final Map<Path, Long> delays = new HashMap<>();
+    private final WaitMeter meter = new WaitMeter();
     private Duration waited = Duration.ZERO;
 
     /** Bytes that cannot be dropped: the processes' own memory, and the files in folders that are in memory. */
@@ -46,22 +45,8 @@ final class Usage {
 
     /** Counts the longest wait of any thread since the last look, which was that long ago. */
     void look(List<ProcessEntry> processes, Duration since) {
-        Map<Path, Long> before = Map.copyOf(delays);
-        delays.clear();
-        long longest = 0;
-        for (ProcessEntry process : processes) {
-            File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
-            for (File each : threads == null ? new File[0] : threads) {
-                Path thread = each.toPath();
-                String[] fields = read(thread.resolve("schedstat")).split(" ");
-                long delay = fields.length > 1 ? Long.parseLong(fields[1]) : 0;
-                delays.put(thread, delay);
-                String stat = read(thread.resolve("stat"));
-                boolean onDisk = stat.startsWith(") D", stat.lastIndexOf(')'));
-                longest = Math.max(longest, onDisk ? since.toNanos() : delay - before.getOrDefault(thread, 0L));
-            }
-        }
-        waited = waited.plusNanos(Math.min(longest, since.toNanos()));
+        waited = waited.plus(meter.look(
+                processes.stream().map(process -> (long) process.pid()).toList(), since));
     }
 
     private static String read(Path file) {

@@ -8,12 +8,12 @@ public sealed interface ProbeInput {
     /**
      * A probe has ended.
      *
-     * @param weight the part of the probe's time in which Holdfast did not pause the guest, 0 to 1
+     * @param weight the part of the probe's time in which neither Holdfast nor the host held the guest up, 0 to 1
      */
     record Probed(ProbeResult result, double weight) implements ProbeInput {
     }
 
-    /** Holdfast has paused the guest for so long since the probe before. */
+    /** Holdfast or the host has held the guest up for so long since the probe before. */
     record Paused(Duration time) implements ProbeInput {
     }
 

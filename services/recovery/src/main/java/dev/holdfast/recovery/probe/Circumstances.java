@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Finds out what else happened while a probe failed: Holdfast's own pauses, and a machine's resets and disk work. While
- * the guest answers, it reads no file and does not ask QEMU. All times are of {@link System#nanoTime}.
+ * Finds out what else happened while a probe failed: Holdfast's own pauses, the state of the node, and a machine's resets and
+ * disk work. While the guest answers, it reads no file and does not ask QEMU. All times are of {@link System#nanoTime}.
  */
 final class Circumstances {
 
@@ -20,6 +20,7 @@ final class Circumstances {
     private static final long BYTES_OF_A_FREEZE = 16 << 10;
 
     private final PauseLog pauses;
+    private final NodeExcuse excuse;
     private final MachineSigns machine;
     private long lastEnd = System.nanoTime();
     private int resetsBeforeProbe;
@@ -29,7 +30,8 @@ final class Circumstances {
     private OptionalLong diskBytes = OptionalLong.empty();
 
     /** @param machine null for a program */
-    Circumstances(PauseLog pauses, MachineSigns machine) {
+    Circumstances(PauseLog pauses, NodeSigns node, MachineSigns machine) {
+        this.excuse = new NodeExcuse(node);
         this.pauses = pauses;
         this.machine = machine;
     }
@@ -38,26 +40,33 @@ final class Circumstances {
         return machine != null;
     }
 
+    boolean isWithoutLog() {
+        return excuse.isWithoutLog();
+    }
+
     void probeBegins() {
         resetsBeforeProbe = machine == null ? 0 : machine.resets();
     }
 
     /** The inputs for the judge, in order; the probe itself is the last. */
-    List<ProbeInput> of(ProbeResult result, long begun, long ended) throws InterruptedException {
+    List<ProbeInput> of(ProbeResult result, long begun, long ended, Duration timeout) throws InterruptedException {
         long before = lastEnd;
         lastEnd = ended;
         if (!(result instanceof ProbeResult.Failing)) {
+            excuse.answered();
             resetsTold = resetsBeforeProbe;
             diskBytes = OptionalLong.empty();
             return List.of(new ProbeInput.Probed(result, 1));
         }
         List<ProbeInput> inputs = new ArrayList<>();
-        inputs.add(new ProbeInput.Paused(pauses.between(before, ended)));
+        double excused = excuse.ofFailure(begun, ended, timeout);
+        long paused = Math.max(pauses.between(before, ended).toNanos(), (long) (excused * (ended - before)));
+        inputs.add(new ProbeInput.Paused(Duration.ofNanos(paused)));
         if (machine != null) {
             addSigns(inputs, ended);
         }
         double pausedPart = pauses.between(begun, ended).toNanos() / (double) Math.max(1, ended - begun);
-        inputs.add(new ProbeInput.Probed(result, 1 - pausedPart));
+        inputs.add(new ProbeInput.Probed(result, 1 - Math.max(pausedPart, excused)));
         return inputs;
     }
 

@@ -38,9 +38,9 @@ public final class ProbeLoop implements AutoCloseable {
      * @param listener gets each transition, in order, on the loop's thread; while it works nothing is probed
      */
     public ProbeLoop(
-            String guest, Supplier<PresentProbe.Asking> present, PauseLog pauses, MachineSigns machine,
+            String guest, Supplier<PresentProbe.Asking> present, PauseLog pauses, NodeSigns node, MachineSigns machine,
             Consumer<ProbeNews> listener) {
-        this.circumstances = new Circumstances(pauses, machine);
+        this.circumstances = new Circumstances(pauses, node, machine);
         this.present = present;
         this.asking = present.get();
         this.listener = listener;
@@ -88,14 +88,15 @@ public final class ProbeLoop implements AutoCloseable {
         Duration ended = now();
         answeredAt = result instanceof ProbeResult.Failing ? answeredAt : ended;
         boolean counted = true;
-        for (ProbeInput input : circumstances.of(result, origin + begun.toNanos(), origin + ended.toNanos())) {
+        Duration timeout = asking.timing().timeout();
+        for (ProbeInput input : circumstances.of(result, origin + begun.toNanos(), origin + ended.toNanos(), timeout)) {
             ProbeJudge.Step step = judge.judge(state, input, ended);
             state = step.state();
             step.news().ifPresent(this::tell);
             counted = !(input instanceof ProbeInput.Probed probed) || probed.weight() > 0;
         }
         // With the interval of the snapshots, every probe could fall into a pause.
-        return counted ? judge.untilNext(state) : ProbeJudge.EAGER;
+        return counted || circumstances.isWithoutLog() ? judge.untilNext(state) : ProbeJudge.EAGER;
     }
 
     /** That it answers a changed probe, too, is no news. */

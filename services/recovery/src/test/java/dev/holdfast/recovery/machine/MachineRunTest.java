@@ -20,6 +20,7 @@ import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.recovery.probe.NodeSigns;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
 import java.io.IOException;
@@ -225,7 +226,7 @@ class MachineRunTest {
                 .build();
         Placeholders values = new Placeholders("shop", "/", ADDRESS, port, "a", 1, "java", "lib");
         GuestSpec probed = spec().with(GuestSpec::probe, ProbeSpec.Http.builder().set(ProbeSpec.Http::timing, timing).build());
-        return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), pauses, run, news::add);
+        return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), pauses, NodeSigns.ofMachine(() -> false), run, news::add);
     }
 
     private ProbeNews next() throws InterruptedException {

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,12 @@ class ProbeLoopTest {
                     .build();
 
     private final BlockingQueue<ProbeNews> news = new LinkedBlockingQueue<>();
+    private final AtomicBoolean withoutLog = new AtomicBoolean();
+    private final Semaphore looks = new Semaphore(0);
+    private final NodeSigns node = NodeSigns.ofMachine(() -> {
+        looks.release();
+        return withoutLog.get();
+    });
 
     @TempDir
     private Path run;
@@ -66,6 +74,22 @@ class ProbeLoopTest {
     }
 
     @Test
+    void aGuestThatIsSilentOnlyWhileTheLogIsAwayIsNeverReportedDown() throws Exception {
+        ServerSocket guest = listen(0);
+        try (ProbeLoop _ = loop(guest.getLocalPort())) {
+            assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
+            withoutLog.set(true);
+            guest.close();
+            looks.acquire(QUICK.failuresBeforeDown() + 1);
+            assertThat(news).isEmpty();
+
+            withoutLog.set(false);
+
+            assertThat(next()).isInstanceOf(ProbeNews.Down.class);
+        }
+    }
+
+    @Test
     void aClosedLoopSaysNothingMore() throws Exception {
         ServerSocket guest = listen(0);
         ProbeLoop loop = loop(guest.getLocalPort());
@@ -87,7 +111,7 @@ class ProbeLoopTest {
             int port = guest.getLocalPort();
             AtomicReference<PresentProbe.Asking> present = new AtomicReference<>(asking(ProbeSpec.Tcp.DEFAULT
                     .with(ProbeSpec.Tcp::timing, seldom), port));
-            try (ProbeLoop loop = new ProbeLoop("g", present::get, pauses(), null, news::add)) {
+            try (ProbeLoop loop = new ProbeLoop("g", present::get, pauses(), node, null, news::add)) {
                 assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
                 present.set(asking(ProbeSpec.Command.builder()
                         .set(ProbeSpec.Command::command, List.of("false"))
@@ -102,7 +126,7 @@ class ProbeLoopTest {
 
     private ProbeLoop loop(int port) {
         PresentProbe.Asking asking = asking(ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, QUICK), port);
-        return new ProbeLoop("g", () -> asking, pauses(), null, news::add);
+        return new ProbeLoop("g", () -> asking, pauses(), node, null, news::add);
     }
 
     private PauseLog pauses() {
