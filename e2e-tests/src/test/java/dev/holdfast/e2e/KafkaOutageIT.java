@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Guests outlive the log. {@code -Dseconds=600} is the long form. */
 @Tag("long")
@@ -34,10 +35,14 @@ class KafkaOutageIT {
     private TestCluster cluster;
     private Untouched guests;
     private Outages outages;
+    private String foreignAuthority;
     private int lapses;
 
     @BeforeAll
-    void start() {
+    void start(@TempDir Path folder) throws IOException {
+        // First, because this process resolves the nodes' names by the cluster that it has opened last.
+        LocalCluster foreign = LocalCluster.create(folder.resolve("foreign"), Blueprint.of(3, "default").secured(true));
+        foreignAuthority = Files.readString(foreign.folder().node("a").secrets().authority());
         cluster = TestCluster.secured("outage", Duration.ofSeconds(10));
         guests = Untouched.on(cluster);
         outages = new Outages(cluster);
@@ -106,17 +111,10 @@ class KafkaOutageIT {
 
     @Test
     void allCertificatesAreRefused() throws IOException {
-        Path foreign = LocalCluster.create(
-                        cluster.folder().resolve("foreign"),
-                        Blueprint.of(3, "default").secured(true))
-                .folder()
-                .node("a")
-                .secrets()
-                .authority();
         String own = Files.readString(authorityOf("a"));
-        String other = Files.readString(foreign);
-        guests.stayUntouched("refused certificates", () -> {
-            trust(other);
+        // The mirror's link is refused too, so the machine's writes wait.
+        guests.outlive("refused certificates", () -> {
+            trust(foreignAuthority);
             // Only a new connection shows its certificate.
             outages.nodes().forEach(node -> outages.cutOff(node, Traffic.KAFKA));
             outages.nodes().forEach(node -> outages.awaitOnPromises(node, Duration.ofSeconds(3)));
