@@ -35,21 +35,25 @@ public final class TopicReader {
 
     /**
      * The same, but where the next record was deleted because it was old, it goes on with the oldest one that is kept: for
-     * readers of orders, which may begin long after their first one.
+     * readers of orders, which may begin long after their first one. They then get first what they have kept of the deleted ones.
      */
-    public List<Received> pollKept(Duration atMost) {
+    public List<Received> pollKept(Duration atMost, KeptOrders kept) {
         try {
-            return poll(atMost);
+            List<Received> read = poll(atMost);
+            read.forEach(kept::note);
+            return read;
         } catch (OffsetOutOfRangeException gone) {
             Map<TopicPartition, Long> oldest = consumer.beginningOffsets(gone.partitions());
+            List<Received> restored = new ArrayList<>();
             gone.offsetOutOfRangePartitions().forEach((partition, next) -> {
                 if (next >= oldest.get(partition)) {
                     // It lies behind the end: the log has lost records, which nobody may pass over.
                     throw gone;
                 }
                 consumer.seek(partition, oldest.get(partition));
+                restored.addAll(kept.between(partition.topic(), next, oldest.get(partition)));
             });
-            return List.of();
+            return restored;
         }
     }
 }

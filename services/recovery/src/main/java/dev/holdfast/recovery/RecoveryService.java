@@ -11,6 +11,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.Reply;
+import dev.holdfast.messaging.KeptOrders;
 import dev.holdfast.messaging.ReadingLoop;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.ReportWriter;
@@ -61,6 +62,7 @@ public final class RecoveryService implements AutoCloseable {
     private final GuardClient guard;
     private final Consumer<byte[], byte[]> consumer;
     private final TopicReader reader;
+    private KeptOrders keptOrders = KeptOrders.NONE;
     private final TopicWriter<GuestReport> topic;
     private final ReportWriter<GuestReport> reports;
     private final ReturnWatch returns;
@@ -130,10 +132,15 @@ public final class RecoveryService implements AutoCloseable {
         returns.begin(guests);
     }
 
+    /** To be called before it begins. */
+    public void keepOrdersIn(KeptOrders store) {
+        keptOrders = store;
+    }
+
     private void read() {
         // Before the poll: a log that refuses this reader is no failure of recovery.
         guard.checkIn(node.incarnation());
-        reader.pollKept(checkIn).forEach(this::take);
+        reader.pollKept(checkIn, keptOrders).forEach(this::take);
     }
 
     private void take(Received received) {

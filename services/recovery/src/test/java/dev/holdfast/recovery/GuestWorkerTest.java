@@ -268,6 +268,18 @@ class GuestWorkerTest extends WorkerFixture {
     }
 
     @Test
+    void r8ARestartedRecoveryAdoptsAGuestAlthoughALaterStartOfItWasRefused() {
+        givenARunningGuest();
+        start(EPOCH + 1);
+        reports.clear();
+        restartRecovery();
+
+        start(EPOCH);
+
+        assertThat(only(GuestStarted.class).epoch()).isEqualTo(EPOCH);
+    }
+
+    @Test
     void aRestartedRecoveryReportsTheGuestThatEndedMeanwhile() {
         givenARunningGuest();
         processes.alive.clear();

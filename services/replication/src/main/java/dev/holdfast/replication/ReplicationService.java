@@ -15,6 +15,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.messaging.KeptOrders;
 import dev.holdfast.messaging.ReadingLoop;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.ReportWriter;
@@ -79,6 +80,7 @@ public final class ReplicationService implements AutoCloseable {
     private final Function<String, Optional<GuestState>> known;
     private final Consumer<byte[], byte[]> consumer;
     private final TopicReader reader;
+    private KeptOrders keptOrders = KeptOrders.NONE;
     private final ReadingLoop loop;
     private ReplicaServer server;
 
@@ -166,10 +168,15 @@ public final class ReplicationService implements AutoCloseable {
         Thread.ofVirtual().name("found-branches").start(branches::tellAll);
     }
 
+    /** To be called before it begins. */
+    public void keepOrdersIn(KeptOrders store) {
+        keptOrders = store;
+    }
+
     private void read() {
         policies.setPeers(others.get());
         runs.followSpecifications();
-        reader.pollKept(POLL).forEach(this::take);
+        reader.pollKept(POLL, keptOrders).forEach(this::take);
     }
 
     private void take(Received received) {

@@ -56,6 +56,11 @@ public final class GuestDuty {
         return present;
     }
 
+    /** Whether heartbeats name exactly that run. */
+    public boolean mayRun(long epoch) {
+        return Long.valueOf(epoch).equals(running.now().get(guest));
+    }
+
     /**
      * What {@link StartRule} is to know.
      *

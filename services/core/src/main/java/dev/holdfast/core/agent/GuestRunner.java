@@ -53,6 +53,8 @@ public final class GuestRunner {
         GuestHost.Permit permit = host.permit();
         switch (rule.apply(order, duty.facts(floor, permit.leaseHeld(), permit.guardArmed()))) {
             case Verdict.Start _ -> host.after(GuestHost.Step.ACCEPTED, () -> announce(order));
+            // A later order was refused and raised the floor. To refuse this one would discharge a live run.
+            case Verdict.Refuse _ when duty.mayRun(order.epoch()) -> takeOver(order);
             case Verdict.Refuse refuse -> refuse(order, floor, refuse.reason());
             case Verdict.NotMine _ -> {}
             case Verdict.Repeated _ -> takeOver(order);

@@ -87,8 +87,8 @@ public final class NodeEdit {
         guardKind = beat.guardKind();
         settingsVersion = beat.settingsVersion();
         running = beat.running();
-        // A folder's health is sent only when it is news.
-        boolean stillHolds = beat.seq() <= NodeState.BEATS_UNTIL_LOOKED || pool != null && pool.isFolder();
+        // A folder's health is sent only when it is news. A process that resumes has not looked yet, whatever its heartbeat's number.
+        boolean stillHolds = beat.seq() <= NodeState.BEATS_UNTIL_LOOKED || pool != null && pool.isFolder() || beat.guard() != null;
         pool = beat.pool() == null && stillHolds ? pool : beat.pool();
         host = beat.host() == null ? host : beat.host();
         bases = Map.of();

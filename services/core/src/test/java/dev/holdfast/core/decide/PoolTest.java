@@ -19,12 +19,14 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -130,6 +132,19 @@ class PoolTest {
         cluster.beat("b");
         assertThat(cluster.node("b").poolStanding()).isNull();
         assertThat(cluster.last(NodeEvent.PoolChanged.class).summary()).isEqualTo("b no longer has a pool");
+    }
+
+    @Test
+    void aProcessThatResumesItsIncarnationHasTimeToLookToo() {
+        cluster.machine("b").guard = new GuardReport(Map.of(), true, Map.of(), null);
+        while (cluster.machine("b").seq <= NodeState.BEATS_UNTIL_LOOKED) {
+            poolIs("b", FULL);
+        }
+
+        cluster.machine("b").pool = null;
+        cluster.beat("b");
+
+        assertThat(cluster.node("b").poolStanding()).isEqualTo(PoolStanding.FULL);
     }
 
     // ---- who may come

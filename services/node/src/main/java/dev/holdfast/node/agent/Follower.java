@@ -7,6 +7,8 @@ import dev.holdfast.guard.protocol.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,6 +119,8 @@ public final class Follower implements AutoCloseable {
         private boolean lost;
         private volatile GuardClient guard;
         private volatile Work work;
+        /** Exits that were heard while the service began. It may have seen those guests alive. */
+        private List<Reply.GuestExited> earlyExits;
 
         void follow(GuardClient connected) throws InterruptedException {
             guard = connected;
@@ -141,9 +145,10 @@ public final class Follower implements AutoCloseable {
         }
 
         private void workFor(PresentIncarnation incarnation) throws InterruptedException {
+            keepExits();
             try (Work begun = service.begin(incarnation, guard)) {
                 LOG.info("Service {} started for incarnation {}", role, incarnation.incarnation());
-                work = begun;
+                handExitsTo(begun);
                 working = true;
                 awaitOther(incarnation);
             } catch (IOException | RuntimeException notYet) {
@@ -154,6 +159,16 @@ public final class Follower implements AutoCloseable {
                 working = false;
                 work = null;
             }
+        }
+
+        private synchronized void keepExits() {
+            earlyExits = new ArrayList<>();
+        }
+
+        private synchronized void handExitsTo(Work begun) {
+            work = begun;
+            earlyExits.forEach(begun::guestExited);
+            earlyExits = null;
         }
 
         private synchronized void awaitOther(PresentIncarnation than) throws InterruptedException {
@@ -180,10 +195,12 @@ public final class Follower implements AutoCloseable {
         }
 
         @Override
-        public void guestExited(Reply.GuestExited news) {
+        public synchronized void guestExited(Reply.GuestExited news) {
             Work at = work;
             if (at != null) {
                 at.guestExited(news);
+            } else if (earlyExits != null) {
+                earlyExits.add(news);
             }
         }
 

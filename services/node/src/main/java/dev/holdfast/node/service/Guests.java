@@ -80,12 +80,14 @@ record Guests(
                 log::guest,
                 () -> log.nodes().values(),
                 () -> guard.isArmed(incarnation));
+        OrderFiles kept = OrderFiles.of(facts, ServiceName.RECOVERY, incarnation, encoder(), decoder);
         Producer<byte[], byte[]> reports = clients.reports("reports");
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
         RecoveryService service = new RecoveryService(
                 node, guard, clients.reader("guest-commands"), decoder,
                 new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN,
                 new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS)));
+        service.keepOrdersIn(kept);
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
         service.awaitVolumes(() -> log.guests().values());
         // Alerts are sent by this service because no other may write that topic.

@@ -118,6 +118,8 @@ public final class Volumes implements Follower.Service {
                 () -> copies().stream().anyMatch(copy -> copy.underWay().isPresent()), writer);
         Running running = new Running(service, scrubber, backups, reports, new AtomicBoolean());
         try {
+            service.keepOrdersIn(
+                    OrderFiles.of(facts, ServiceName.REPLICATION, incarnation, encoders.byService().apply("replication"), decoder));
             service.begin(present.orders());
         } catch (IOException | RuntimeException failed) {
             running.close();

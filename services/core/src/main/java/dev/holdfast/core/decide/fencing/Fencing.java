@@ -136,7 +136,12 @@ public final class Fencing implements Stage {
                 && stopping.failing();
         // The source of a live migration ends by itself.
         boolean migrates = guest != null && guest.openMigration().filter(open -> open.stage() == Migration.Stage.COPYING).isPresent();
-        return (stopped.asked() || migrates) && !failing ? Ending.ASKED : Ending.FAILED;
+        // A stop may have ended while its node's services were away. The next ones report that before they read the order again.
+        boolean ordered = turn.state().hasRules(RulesVersion.V4)
+                && guest != null
+                && guest.phase() instanceof GuestPhase.Stopping stopping
+                && stopping.runner().epoch() == stopped.epoch();
+        return (stopped.asked() || migrates || ordered) && !failing ? Ending.ASKED : Ending.FAILED;
     }
 
     /** R6 and V5: K other voters proved a silence of T, and release the node. */

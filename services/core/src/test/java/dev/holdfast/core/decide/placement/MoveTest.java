@@ -6,11 +6,14 @@ import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand.DrainNode;
 import dev.holdfast.core.message.OperatorCommand.RequestStart;
 import dev.holdfast.core.message.OperatorCommand.RequestStop;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
@@ -37,6 +40,19 @@ class MoveTest {
         assertThat(cluster.last(GuestEvent.GuestRecovered.class).dataLoss()).isZero();
         assertThat(cluster.last(GuestEvent.SetAside.class).node()).isEqualTo("a");
         assertThat(cluster.events(GuestEvent.StartGuest.class)).hasSize(1);
+    }
+
+    @Test
+    void aStopThatEndedWhileTheServicesWereAwayIsNoFailure() {
+        Cluster cluster = Cluster.withDbOnA();
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        Runner runner = cluster.db().runners().getFirst();
+        cluster.ask(new Switchover("db", "c"));
+
+        cluster.report(new GuestReport.GuestStopped(
+                "db", runner.epoch(), "a", runner.incarnation(), Duration.ZERO, false, "nothing of it runs here any more"));
+
+        assertThat(cluster.last(GuestEvent.RunnerDischarged.class).ending()).isEqualTo(GuestEvent.Ending.ASKED);
     }
 
     @Test
