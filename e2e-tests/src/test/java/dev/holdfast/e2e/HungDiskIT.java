@@ -1,11 +1,16 @@
 package dev.holdfast.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.lab.demo.HangingDisk;
 import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -73,6 +78,20 @@ class HungDiskIT {
 
         below(folder(owner).volumes()).during(() -> cluster.await("it answers elsewhere", Duration.ofSeconds(50),
                 () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent()));
+    }
+
+    /** It would take two minutes if the guard did not see the disk hang. */
+    @Test
+    void aGuestAnswersElsewhereWhileItsDiskHangsAndHasTakenTheServicesAlong() throws Exception {
+        String owner = cluster.owner();
+        ProcessIdentity services = cluster.processes().node(owner).process(NodeProcess.Role.NODE).identity();
+        below(folder(owner).volumes()).during(() -> {
+            NativeCalls.signal(services, NativeCalls.SIGSTOP);
+            cluster.awaitAnsweringElsewhere(owner);
+            services.kill();
+        });
+
+        assertThat(cluster.events(NodeEvent.PromisesEnded.class)).anyMatch(ended -> ended.summary().contains("its disk hangs"));
     }
 
     @ParameterizedTest

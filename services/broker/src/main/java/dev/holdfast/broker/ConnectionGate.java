@@ -1,6 +1,7 @@
 package dev.holdfast.broker;
 
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.host.disk.DiskProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package dev.holdfast.broker;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.host.disk.DiskProbe;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.nio.file.Path;

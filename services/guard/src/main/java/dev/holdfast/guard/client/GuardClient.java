@@ -346,6 +346,11 @@ public final class GuardClient implements AgentGuard {
         return map(ask(new Request.AskPromises(), Reply.Promises.class), Reply.Promises::status);
     }
 
+    /** Refused with INVALID by an older guard. */
+    public Answer<Reply.Done> watchDisks(Request.WatchDisks disks) {
+        return ask(disks, Reply.Done.class);
+    }
+
     /** Ends the connection. That is a lapse if this client armed, and has neither disarmed nor announced a heartbeat. */
     @Override
     public void close() {

@@ -5,8 +5,10 @@ import dev.holdfast.core.promise.GuardContact;
 import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.TimeLeft;
+import dev.holdfast.host.disk.DeviceActivity;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** What a service asks of the guard; each is answered by one {@link Reply} or {@link Reply.Refused}. */
@@ -108,4 +110,16 @@ public sealed interface Request {
     record PauseAsks(Incarnation incarnation) implements Request {}
 
     record AskPromises() implements Request {}
+
+    /**
+     * The disks of the guests, for the time when the services are away.
+     *
+     * @param areFolders whether their names are folders to write to, and no devices
+     * @param limit for how long one may complete nothing
+     */
+    record WatchDisks(List<DeviceActivity> disks, boolean areFolders, Duration limit) implements Request {
+        public WatchDisks {
+            disks = List.copyOf(disks);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.protocol;
 
+import dev.holdfast.host.disk.DeviceActivity;
 import dev.holdfast.host.network.Tap;
 import java.nio.file.Path;
 
@@ -44,6 +45,7 @@ final class RequestCodec {
             case Request.KnowPeer know -> PromiseCodec.write(know.contact(), out.tag(31).text(know.node()));
             case Request.PauseAsks pause -> out.tag(32).incarnation(pause.incarnation());
             case Request.AskPromises _ -> out.tag(33);
+            case Request.WatchDisks watch -> writeDisks(watch, out.tag(40));
         }
     }
 
@@ -83,6 +85,8 @@ final class RequestCodec {
             case 31 -> new Request.KnowPeer(in.text(), PromiseCodec.contact(in));
             case 32 -> new Request.PauseAsks(in.incarnation());
             case 33 -> new Request.AskPromises();
+            case 40 -> new Request.WatchDisks(
+                    in.list(() -> new DeviceActivity(Path.of(in.text()), Path.of(in.text()))), in.flag(), in.duration());
             default -> throw new IllegalArgumentException("unknown request " + tag);
         };
     }
@@ -99,6 +103,12 @@ final class RequestCodec {
         } else {
             writeOrder(order, out.tag(22)).accountOrNull(order.account()).limitsOrNull(order.limits());
         }
+    }
+
+    private static void writeDisks(Request.WatchDisks watch, WireOut out) {
+        out.number(watch.disks().size());
+        watch.disks().forEach(disk -> out.text(disk.name().toString()).text(disk.stat().toString()));
+        out.flag(watch.areFolders()).duration(watch.limit());
     }
 
     private static WireOut writeOrder(StartOrder order, WireOut out) {

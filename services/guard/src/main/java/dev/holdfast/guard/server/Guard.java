@@ -46,6 +46,7 @@ final class Guard {
     private final Helpers helpers = new Helpers();
     private final HeldRoles roles = new HeldRoles();
     private final ArmingServices services;
+    private final DiskWatch disks;
     private final MarkerSearch markers;
     private GuestTable guests;
     private GuardDevice device;
@@ -83,6 +84,7 @@ final class Guard {
         this.presence = new Presence(news);
         this.log = log;
         this.services = new ArmingServices(identity.process(), log);
+        this.disks = new DiskWatch(log::say);
         this.watch = new Watch.Unarmed(armedFile.read());
         this.markers = new MarkerSearch(identity.machine());
         this.sweep = new Sweep(identity.process(), markers, List.of(), clock.now());
@@ -155,6 +157,10 @@ final class Guard {
                     asker.answer(new Reply.Done());
                 }
             }
+            case Request.WatchDisks named -> {
+                disks.watch(named);
+                asker.answer(new Reply.Done());
+            }
             case Request.AskPromises _ -> answerPromises(promises.report(now), asker, now);
         }
     }
@@ -208,7 +214,7 @@ final class Guard {
         expireIfDue(now);
         if (holdsLease() && now.compareTo(promises.nextAsk()) >= 0) {
             renew(false, now);
-            promises.ask(servicesWatch.look(now), now);
+            promises.ask(disks.judge(servicesWatch.look(now)), now);
             services.killIfHung(armedBy != null && servicesWatch.heartbeatHangs(now), servicesWatch.recoveryHangs((Watch.Armed) watch, now));
         }
         guests.tick(now);
@@ -544,6 +550,7 @@ final class Guard {
         armedBy = null;
         alarm.clear();
         services.expired(now);
+        disks.rest();
         lastExpiry = "incarnation " + armed.incarnation() + ": " + detail;
         log.say("expired (" + cause + "), " + lastExpiry + "; killing " + sweep.killed().size() + " processes");
         news.accept(new Reply.Expiring(armed.incarnation(), cause, detail));

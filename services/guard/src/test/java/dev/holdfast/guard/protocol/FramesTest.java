@@ -19,6 +19,7 @@ import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
+import dev.holdfast.host.disk.DeviceActivity;
 import dev.holdfast.host.network.GuestAddress;
 import dev.holdfast.host.network.Tap;
 import dev.holdfast.host.process.Account;
@@ -85,6 +86,8 @@ class FramesTest {
                         "id", 19088, "10.0.0.1", List.of("10.1.0.1/24"), Map.of("b", "10.0.0.2"), List.of("a", "b"), Set.of("b"))),
                 new Request.KnowPeer("b", new GuardContact("key", List.of("10.1.0.2"))),
                 new Request.PauseAsks(INCARNATION),
+                new Request.WatchDisks(
+                        List.of(new DeviceActivity(Path.of("/dev/sda1"), Path.of("/sys/dev/block/8:1/stat"))), false, Duration.ofSeconds(3)),
                 new Request.AskPromises());
     }
 

@@ -1,10 +1,13 @@
 package dev.holdfast.node.disk;
 
-import dev.holdfast.broker.DiskProbe;
 import dev.holdfast.broker.PeerDisks;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.guard.protocol.Request;
+import dev.holdfast.host.disk.DeviceActivity;
+import dev.holdfast.host.disk.DiskProbe;
+import dev.holdfast.host.disk.VolumesWatch;
 import dev.holdfast.node.process.Poller;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.pool.PoolDevices;
@@ -31,6 +34,7 @@ public final class NodeDisks implements AutoCloseable {
     /** Which disks hold the volumes. The lookup may hang with them. */
     private final Poller<List<DeviceActivity>> disks;
     private final VolumesWatch volumes;
+    private final DiskNotice notice;
 
     public NodeDisks(NodeConfig config, NodeFolder folder) {
         probes.add(DiskProbe.of(folder.machine(), SELDOM));
@@ -53,7 +57,9 @@ public final class NodeDisks implements AutoCloseable {
             probes.add(DiskProbe.of(folder.kafka(), OFTEN));
         }
         others = new PeerDisks(config);
-        volumes = new VolumesWatch(disks::newest, awaited, others::majorityAnswers, Timing.named(config.cluster().profile()).slowDisk());
+        Duration limit = Timing.named(config.cluster().profile()).slowDisk();
+        volumes = new VolumesWatch(disks::newest, awaited, others::majorityAnswers, limit);
+        notice = new DiskNotice(folder.run(), () -> new Request.WatchDisks(disks.newest(), dataset.isEmpty(), limit));
         volumes.start();
     }
 
@@ -79,6 +85,7 @@ public final class NodeDisks implements AutoCloseable {
 
     @Override
     public void close() {
+        notice.close();
         volumes.close();
         disks.close();
         others.close();

@@ -1,8 +1,8 @@
 package dev.holdfast.node.room;
 
-import dev.holdfast.broker.DiskProbe;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
+import dev.holdfast.host.disk.DiskProbe;
 import dev.holdfast.host.file.Mount;
 import java.io.IOException;
 import java.nio.ByteBuffer;

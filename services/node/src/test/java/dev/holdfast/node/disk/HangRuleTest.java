@@ -3,6 +3,8 @@ package dev.holdfast.node.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.broker.PeerDisks;
+import dev.holdfast.host.disk.DeviceActivity;
+import dev.holdfast.host.disk.HangRule;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

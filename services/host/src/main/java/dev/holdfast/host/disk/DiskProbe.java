@@ -1,4 +1,4 @@
-package dev.holdfast.broker;
+package dev.holdfast.host.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package dev.holdfast.broker;
+package dev.holdfast.host.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

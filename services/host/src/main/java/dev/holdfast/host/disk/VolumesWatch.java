@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.host.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Watches, in a thread of its own, whether a disk of the volumes hangs as {@link HangRule} says. */
-final class VolumesWatch implements AutoCloseable {
+public final class VolumesWatch implements AutoCloseable {
 
     private static final Duration EVERY = Duration.ofMillis(250);
 
@@ -30,7 +30,7 @@ final class VolumesWatch implements AutoCloseable {
      * @param disks answers from memory
      * @param awaited whether a request waits for a disk with these counts
      */
-    VolumesWatch(
+    public VolumesWatch(
             Supplier<List<DeviceActivity>> disks, Predicate<DeviceActivity.Counts> awaited, BooleanSupplier othersAnswer, Duration limit) {
         this.disks = disks;
         this.awaited = awaited;
@@ -38,17 +38,17 @@ final class VolumesWatch implements AutoCloseable {
         this.limit = limit;
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** The folder or device, if its disk hangs. */
-    Optional<Path> hanging() {
+    public Optional<Path> hanging() {
         return hanging;
     }
 
     /** For how long each disk has completed nothing of what waits for it. */
-    Map<Path, Duration> stalled() {
+    public Map<Path, Duration> stalled() {
         return stalled;
     }
 
@@ -65,7 +65,7 @@ final class VolumesWatch implements AutoCloseable {
         }
     }
 
-    void look(Duration now) {
+    public void look(Duration now) {
         List<DeviceActivity> present = disks.get();
         rules.keySet().retainAll(present);
         Optional<Path> found = Optional.empty();

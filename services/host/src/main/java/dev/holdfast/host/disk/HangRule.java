@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.host.disk;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
  * lease. A disk that is only slow, be it for a copy, a scrub or a limit of the cloud, completes something; and storage that hangs
  * under all nodes at once is no reason to end all guests.
  */
-final class HangRule {
+public final class HangRule {
 
     private final Duration limit;
     private long completed = -1;
@@ -20,7 +20,7 @@ final class HangRule {
     private boolean hangs;
 
     /** @param limit for how long a disk that is waited for may complete nothing */
-    HangRule(Duration limit) {
+    public HangRule(Duration limit) {
         this.limit = limit;
     }
 
@@ -32,7 +32,7 @@ final class HangRule {
      * @param othersAnswer asked only if all else says that this disk hangs: whether other nodes could take the guests
      * @param now on a clock that only goes forward
      */
-    boolean hangs(boolean awaited, long newCompleted, BooleanSupplier othersAnswer, Duration now) {
+    public boolean hangs(boolean awaited, long newCompleted, BooleanSupplier othersAnswer, Duration now) {
         boolean moved = newCompleted != completed;
         isCounted |= moved && completed >= 0;
         completed = newCompleted;

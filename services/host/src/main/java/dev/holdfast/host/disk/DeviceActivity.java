@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.host.disk;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,16 +12,16 @@ import java.util.Optional;
  *
  * @param name the folder or device by which people know it
  */
-record DeviceActivity(Path name, Path stat) {
+public record DeviceActivity(Path name, Path stat) {
 
     /** Reads, writes, discards and flushes; older kernels lack the last two. */
     private static final List<Integer> COMPLETED = List.of(0, 4, 11, 15);
     private static final int IN_FLIGHT = 8;
 
     /** Numbers of requests. */
-    record Counts(long completed, long inFlight) {
+    public record Counts(long completed, long inFlight) {
 
-        static Counts parse(String stat) {
+        public static Counts parse(String stat) {
             String[] fields = stat.strip().split("\\s+");
             return new Counts(
                     COMPLETED.stream().filter(at -> at < fields.length).mapToLong(at -> Long.parseLong(fields[at])).sum(),
@@ -30,12 +30,12 @@ record DeviceActivity(Path name, Path stat) {
     }
 
     /** Of the device that holds a folder; empty if no single one does, as with NFS, Btrfs and ZFS. */
-    static Optional<DeviceActivity> under(Path folder) {
+    public static Optional<DeviceActivity> under(Path folder) {
         return by(folder, "unix:dev");
     }
 
     /** Of a block device; empty for a plain file. */
-    static Optional<DeviceActivity> of(Path device) {
+    public static Optional<DeviceActivity> of(Path device) {
         return by(device, "unix:rdev");
     }
 
@@ -49,7 +49,7 @@ record DeviceActivity(Path name, Path stat) {
     }
 
     /** Major and minor number as glibc packs them (sys/sysmacros.h). */
-    static Path statOf(long device) {
+    public static Path statOf(long device) {
         long major = device >>> 8 & 0xfff | device >>> 32 & 0xfffff000L;
         long minor = device & 0xff | device >>> 12 & 0xffffff00L;
         return Path.of("/sys/dev/block/" + major + ":" + minor + "/stat");
