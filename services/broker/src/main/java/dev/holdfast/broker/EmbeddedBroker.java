@@ -1,17 +1,22 @@
 package dev.holdfast.broker;
 
+import com.yammer.metrics.core.MetricsRegistry;
 import dev.holdfast.broker.input.InputFilter;
 import dev.holdfast.broker.input.StoredInputs;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Timing;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import kafka.server.BrokerServer;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaConfig;
@@ -22,7 +27,6 @@ import kafka.server.SharedServer;
 import kafka.server.StandardFaultHandlerFactory;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.Exit;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.ControllerRegistration;
@@ -30,21 +34,15 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.server.ServerSocketFactory;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
+import org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler;
 import org.slf4j.LoggerFactory;
 
-/**
- * A Kafka broker and controller inside this JVM. One per process: Kafka's way to end the process and its metrics are
- * global.
- *
- * <p>Kafka ends the JVM on fatal errors. That is caught here and handed to a callback, once; the thread that asked for it
- * never continues, because Kafka relies on not returning.
- */
-public final class EmbeddedBroker implements AutoCloseable {
-    private static final Duration ORDERLY_SHUTDOWN = Duration.ofSeconds(10);
-
+/** A Kafka broker and controller inside this JVM, from their start to their end. {@link BrokerKeeper} makes one after the other. */
+final class EmbeddedBroker {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
     private final NodeConfig node;
+    private final Path logDir;
     private final KafkaConfig config;
     private final CrashRecovery recovery;
     private final ControllerServer controller;
@@ -58,13 +56,10 @@ public final class EmbeddedBroker implements AutoCloseable {
      * Prepares the broker; nothing runs yet.
      *
      * @param folder  its part for the broker formatted by {@link BrokerStorage}
-     * @param onFault called at most once, from a thread of Kafka, when the broker cannot go on. It should end the
-     *                process; the broker is not usable any more
      * @throws RuntimeException if the log directory is not formatted, belongs to another node, or cannot be read
      */
-    public EmbeddedBroker(NodeConfig config, NodeFolder folder, Consumer<BrokerFault> onFault) {
-        surfaceFaults(onFault);
-        MeterTicks.batch(KafkaYammerMetrics.defaultRegistry());
+    EmbeddedBroker(NodeConfig config, NodeFolder folder) {
+        this.logDir = folder.kafka();
         this.node = config;
         this.config = KafkaConfig.fromProps(BrokerProperties.of(config, folder), false);
         var storage = KafkaRaftServer.initializeLogDirs(this.config, LoggerFactory.getLogger(EmbeddedBroker.class), "");
@@ -114,7 +109,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      *
      * @throws RuntimeException if it cannot start, e.g. because its ports are in use
      */
-    public void start() {
+    void start() {
         RequestHistograms.register();
         controller.startup();
         try {
@@ -131,7 +126,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
     }
 
-    public BrokerRoles roles() {
+    BrokerRoles roles() {
         return roles;
     }
 
@@ -157,12 +152,6 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /** Orderly shutdown, as {@link #stop} with ten seconds. */
-    @Override
-    public void close() {
-        stop(ORDERLY_SHUTDOWN);
-    }
-
     /**
      * Hands leadership over and shuts down. Without a quorum Kafka would wait five minutes for a controller's
      * permission to leave; after {@code limit} the caller may simply end the process: every acknowledged record is on
@@ -170,41 +159,55 @@ public final class EmbeddedBroker implements AutoCloseable {
      *
      * @return whether the shutdown was complete within the limit
      */
-    public boolean stop(Duration limit) {
-        leader.close();
-        gate.close();
-        stalls.close();
-        Thread shutdown = Thread.ofPlatform().daemon().name("broker-shutdown").start(() -> {
-            broker.shutdown();
-            controller.shutdown();
-        });
+    boolean stop(Duration limit) {
+        return shutDown(broker::shutdown, limit);
+    }
+
+    /**
+     * Shuts down after a failure, and asks no controller for leave. The next broker finds the logs as after a crash.
+     *
+     * @return whether nothing is left in its way
+     */
+    boolean abort(Duration limit) {
+        if (!shutDown(() -> broker.shutdown(Duration.ZERO), limit)) {
+            return false;
+        }
+        // Kafka would go on with the gauges that are there, and they keep this broker in memory.
+        MetricsRegistry metrics = KafkaYammerMetrics.defaultRegistry();
+        List.copyOf(metrics.allMetrics().keySet()).forEach(metrics::removeMetric);
         try {
-            return shutdown.join(limit);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+            new CleanShutdownFileHandler(logDir.toString()).delete();
+        } catch (Exception unwritable) {
+            // A disk that refuses this has not taken the file either.
+        }
+        return !holdsLock();
+    }
+
+    private boolean holdsLock() {
+        try (FileChannel file = FileChannel.open(logDir.resolve(".lock"), StandardOpenOption.WRITE); FileLock _ = file.tryLock()) {
+            return false;
+        } catch (OverlappingFileLockException byThisProcess) {
+            return true;
+        } catch (IOException removed) {
             return false;
         }
     }
 
-    private static void surfaceFaults(Consumer<BrokerFault> onFault) {
-        LastBrokerError lastError = LastBrokerError.watch();
-        AtomicBoolean surfaced = new AtomicBoolean();
-        Exit.Procedure surface = (status, message) -> {
-            if (surfaced.compareAndSet(false, true)) {
-                onFault.accept(new BrokerFault(status, lastError.text()));
-            }
-            throw new BrokerGone();
-        };
-        Exit.setExitProcedure(surface);
-        Exit.setHaltProcedure(surface);
-    }
-
-    /** Unwinds the thread that wanted to end the process. */
-    private static final class BrokerGone extends Error {
-        private static final long serialVersionUID = 1L;
-
-        BrokerGone() {
-            super("the broker stopped by itself", null, false, false);
+    private boolean shutDown(Runnable ofBroker, Duration limit) {
+        leader.close();
+        gate.close();
+        stalls.close();
+        AtomicBoolean complete = new AtomicBoolean();
+        Thread shutdown = Thread.ofPlatform().daemon().name("broker-shutdown").start(() -> {
+            ofBroker.run();
+            controller.shutdown();
+            complete.set(true);
+        });
+        try {
+            return shutdown.join(limit) && complete.get();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

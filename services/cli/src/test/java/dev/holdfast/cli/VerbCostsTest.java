@@ -57,6 +57,8 @@ class VerbCostsTest {
             replay, what-if, audit, audit sign, why, timeline, export, import, receipt, links status, links heal""",
             "is halted by the cluster before it costs anything",
             "cluster reboot",
+            "keeps its guests, and refuses by a rule of its own",
+            "node reload",
             "is of the laboratory",
             "demo, bench, simulate, conformance, scenario");
 

@@ -1,6 +1,6 @@
 package dev.holdfast.node;
 
-import dev.holdfast.broker.EmbeddedBroker;
+import dev.holdfast.broker.BrokerKeeper;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,26 +13,34 @@ import org.slf4j.LoggerFactory;
 final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-    private final Optional<EmbeddedBroker> broker;
+    private final Optional<BrokerKeeper> broker;
     private final List<NodeService> services;
     private final Deque<NodeService> started = new ArrayDeque<>();
     private boolean stopping;
 
     /** @param broker empty for a node that is no voter */
-    Node(Optional<EmbeddedBroker> broker, List<NodeService> services) {
+    Node(Optional<BrokerKeeper> broker, List<NodeService> services) {
         this.broker = broker;
         this.services = List.copyOf(services);
     }
 
-    /** Returns when the broker serves and every service has started, or when the node was stopped meanwhile. */
-    void start() {
-        broker.ifPresent(EmbeddedBroker::start);
+    /**
+     * Returns when the broker serves and every service has started, or when the node was stopped meanwhile.
+     *
+     * @param resumes whether an incarnation waits for its services: then they do not wait for this broker, nor end if it fails
+     */
+    void start(boolean resumes) {
+        broker.ifPresent(BrokerKeeper::start);
+        if (!resumes) {
+            broker.ifPresent(BrokerKeeper::awaitFirstAttempt);
+        }
         for (NodeService service : services) {
             broker.ifPresent(service::runsBeside);
             if (!start(service)) {
                 return;
             }
         }
+        broker.ifPresent(BrokerKeeper::awaitServing);
     }
 
     private synchronized boolean start(NodeService service) {
@@ -45,10 +53,14 @@ final class Node {
     }
 
     /** @return whether everything stopped in an orderly way within the limit, which is the broker's alone */
-    boolean stop(Duration brokerLimit) {
+    boolean stop(Duration brokerLimit, boolean keepsGuests) {
         for (NodeService service : toStop()) {
             try {
-                service.close();
+                if (keepsGuests) {
+                    service.closeKeepingGuests();
+                } else {
+                    service.close();
+                }
             } catch (RuntimeException failed) {
                 LOG.error("{} did not stop cleanly", service.name(), failed);
             }

@@ -1,7 +1,6 @@
 package dev.holdfast.node;
 
-import dev.holdfast.broker.BrokerFault;
-import dev.holdfast.broker.EmbeddedBroker;
+import dev.holdfast.broker.BrokerKeeper;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
@@ -19,8 +18,10 @@ import dev.holdfast.node.broker.LeaderPlacement;
 import dev.holdfast.node.broker.QuorumJoin;
 import dev.holdfast.node.disk.DiskGate;
 import dev.holdfast.node.process.AddressWatch;
+import dev.holdfast.node.process.GuardLook;
 import dev.holdfast.node.process.LastWords;
 import dev.holdfast.node.process.ParentWatch;
+import dev.holdfast.node.process.ReloadRequest;
 import dev.holdfast.node.process.UnpackedCode;
 import dev.holdfast.node.retention.RetentionService;
 import dev.holdfast.node.service.AccessKeeper;
@@ -36,6 +37,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -45,13 +48,13 @@ import org.slf4j.LoggerFactory;
  * The node process: {@code NodeMain D/<node>/node.yaml [SERVICE…]}. With names of services it runs these alone, and others
  * run in processes of their own.
  *
- * <p>Prints one line when it is ready. Ends in an orderly way on SIGTERM; at once when its parent is gone, because a node
- * nobody supervises must not go on; and at once, with the reason, when the broker gives up.
+ * <p>Prints one line when it is ready. Ends in an orderly way on SIGTERM, with the guests unless it is a {@link ReloadRequest}; and at
+ * once when its parent is gone, because a node nobody supervises must not go on.
  */
 public final class NodeMain {
     /** Wrong arguments or configuration: starting again will not help. */
     public static final int EXIT_CONFIG = 2;
-    /** Could not start, or the broker gave up. */
+    /** Could not start, or cannot go on. */
     public static final int EXIT_BROKEN = 1;
     /** The parent process is gone. */
     public static final int EXIT_ORPHANED = 3;
@@ -66,7 +69,10 @@ public final class NodeMain {
 
     private static final Duration BROKER_STOP_LIMIT = Duration.ofSeconds(10);
     private static final Duration REQUEST_TO_STOP = Duration.ofMillis(500);
+    /** A reload that hangs must leave the next process time to resume before the node is fenced. */
+    private static final Duration RELOAD_LIMIT = Duration.ofSeconds(45);
     private static final AtomicBoolean STOPPING = new AtomicBoolean();
+    private static final AtomicBoolean MOVES_WITH_GUESTS = new AtomicBoolean();
     private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
 
     private NodeMain() {
@@ -125,6 +131,9 @@ public final class NodeMain {
         }
         AddressWatch.start(config, folder, address -> {
             say("node " + config.node() + " restarts on its new address " + address);
+            // A node without guests was drained for the move, and only a new incarnation takes guests again.
+            GuardLook guard = GuardLook.of(folder.run());
+            MOVES_WITH_GUESTS.set(guard.outlivesServices() && guard.guests() > 0);
             System.exit(EXIT_MOVED);
         });
     }
@@ -160,32 +169,46 @@ public final class NodeMain {
      *
      * @param hasBroker whether the broker is in this process
      * @param first done before the broker is made
-     * @param services started in this order once the broker serves
+     * @param services started in this order
      */
     static void run(
             NodeConfig config, NodeFolder folder, boolean hasBroker, Start first, List<NodeService> services)
             throws IOException, InterruptedException {
         Files.createDirectories(folder.run());
-        AtomicFile.replace(folder.run().resolve(System.getProperty(PROCESS, "node") + ".pid"), ProcessIdentity.self() + "\n");
+        writePid(folder);
         ParentWatch.start(() -> orphaned(config));
         UnpackedCode.loadAndRemove();
         long started = System.nanoTime();
         first.run();
-        Optional<EmbeddedBroker> broker = hasBroker
-                ? Optional.of(new EmbeddedBroker(config, folder, fault -> brokerGone(config, fault)))
+        Optional<BrokerKeeper> broker = hasBroker
+                ? Optional.of(new BrokerKeeper(config, folder, why -> end(EXIT_BROKEN, "node " + config.node() + " ends: " + why)))
                 : Optional.empty();
         Node node = new Node(broker, services);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, config), "node-stop"));
-        node.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, config, folder), "node-stop"));
+        node.start(GuardLook.of(folder.run()).outlivesServices());
         String role = (hasBroker ? "broker " + config.id() : "no broker") + " of cluster " + config.cluster().name();
         say("node " + config.node() + " ready: " + role + " serves on " + config.address() + " after "
                 + Duration.ofNanos(System.nanoTime() - started).toMillis() + " ms");
         ServiceManager.ofThisProcess().ready(role + " serves on " + config.address());
     }
 
-    private static void stop(Node node, NodeConfig config) {
+    private static void writePid(NodeFolder folder) {
+        try {
+            AtomicFile.replace(folder.run().resolve(System.getProperty(PROCESS, "node") + ".pid"), ProcessIdentity.self() + "\n");
+        } catch (IOException diskFull) {
+            LOG.warn("Cannot write the pid file of this process: {}", diskFull.getMessage());
+        }
+    }
+
+    private static void stop(Node node, NodeConfig config, NodeFolder folder) {
         STOPPING.set(true);
-        boolean orderly = node.stop(BROKER_STOP_LIMIT);
+        boolean keepsGuests = MOVES_WITH_GUESTS.get() || ReloadRequest.isFor(folder.run(), ProcessIdentity.self());
+        if (keepsGuests) {
+            say("node " + config.node() + " restarts its process: its guests run on");
+            CompletableFuture.delayedExecutor(RELOAD_LIMIT.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread)
+                    .execute(() -> end(EXIT_BROKEN, "node " + config.node() + " ends: its services did not stop in time"));
+        }
+        boolean orderly = node.stop(BROKER_STOP_LIMIT, keepsGuests);
         LastWords.say(() -> say("node " + config.node() + (orderly ? " stopped"
                 : " stopped without a clean broker shutdown (no quorum?); every acknowledged record is on disk")));
         if (!orderly) {
@@ -200,10 +223,6 @@ public final class NodeMain {
         if (!STOPPING.get()) {
             end(EXIT_ORPHANED, "node " + config.node() + " ends: its parent process is gone");
         }
-    }
-
-    private static void brokerGone(NodeConfig config, BrokerFault fault) {
-        end(EXIT_BROKEN, "node " + config.node() + " ends: " + fault.describe());
     }
 
     /** Ends the process now: shutdown hooks would ask a broken broker for an orderly shutdown. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
             NodeRun.class,
             NodeSshKey.class,
             NodeStart.class,
-            NodeStop.class,
+            NodeStop.class, NodeReload.class,
             NodeDrain.class,
             NodeMaintenance.class,
             NodeKill.class,

@@ -62,6 +62,12 @@ final class Kept {
         return Duration.ofNanos(startNotBeforeNanos - System.nanoTime());
     }
 
+    /** The next start is due at most that long after the last one. */
+    void startAgainWithin(Duration interval) {
+        long latest = startedNanos + interval.toNanos();
+        startNotBeforeNanos = latest - startNotBeforeNanos < 0 ? latest : startNotBeforeNanos;
+    }
+
     /** Starts it; a failure counts as an end at once. */
     void start(Runnable ended) {
         startedNanos = System.nanoTime();

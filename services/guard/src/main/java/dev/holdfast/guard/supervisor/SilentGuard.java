@@ -37,6 +37,8 @@ final class SilentGuard {
     /** When its newest answer arrived, to whichever question. */
     private volatile Duration answered = now();
 
+    private volatile boolean armed;
+
     SilentGuard(Path runFolder, Log log) {
         this.runFolder = runFolder;
         this.log = log;
@@ -44,6 +46,11 @@ final class SilentGuard {
 
     void watch() {
         Thread.ofPlatform().name("silent-guard").daemon().start(this::run);
+    }
+
+    /** By its newest answer. */
+    boolean isArmed() {
+        return armed;
     }
 
     private void run() {
@@ -107,6 +114,7 @@ final class SilentGuard {
     private void note(Answer<GuardStatus> answer, Duration asked) {
         if (answer instanceof Answer.Given<GuardStatus>(GuardStatus status)) {
             answered = now();
+            armed = status.state() == GuardStatus.State.ARMED;
             deadAt = AnswerRule.deadAt(status, asked);
         }
     }

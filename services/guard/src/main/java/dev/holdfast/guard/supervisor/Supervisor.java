@@ -32,6 +32,8 @@ final class Supervisor {
     private static final Duration KILL_STOP = Duration.ofSeconds(5);
     /** No guest has longer to stop, so the node does not wait for one any more. */
     private static final Duration GUESTS_STOP = GuestSpec.LONGEST_STOP_GRACE.plusMinutes(2);
+    /** While an armed guard waits for the node's process, mirrored writes wait too, and the time until the fence runs. */
+    private static final Duration BETWEEN_STARTS_WHILE_ARMED = Duration.ofSeconds(5);
     private static final Duration WAKE_AT_LEAST = Duration.ofHours(1);
 
     private final SupervisorSettings settings;
@@ -40,6 +42,7 @@ final class Supervisor {
     private final ChildWatch children = new ChildWatch(pid -> events.add(() -> stopped(pid)));
     private final Kept guard;
     private final Kept node;
+    private final SilentGuard questions;
     private final Optional<DeviceStop> watchdog;
     private Stop stop = Stop.NOT_ASKED;
     private long stopDeadlineNanos;
@@ -54,6 +57,7 @@ final class Supervisor {
         }
         this.guard = new Kept("guard", settings.guard(), settings, children, log);
         this.node = new Kept("node", bound.wrap(settings.node()), settings, children, log);
+        this.questions = new SilentGuard(settings.runFolder(), log);
         this.watchdog = settings.watchdog().map(device -> new DeviceStop(device, log::say));
     }
 
@@ -71,7 +75,7 @@ final class Supervisor {
         Files.deleteIfExists(stoppingMarker());
         PidFile own = new PidFile(settings.runFolder(), "supervisor");
         own.write(ProcessIdentity.self());
-        new SilentGuard(settings.runFolder(), log).watch();
+        questions.watch();
         step();
         while (stop != Stop.DONE) {
             Runnable event = events.poll(untilNext().toMillis() + 1, TimeUnit.MILLISECONDS);
@@ -111,6 +115,9 @@ final class Supervisor {
         }
         if (stop == Stop.NOT_ASKED) {
             startIfDue(guard);
+            if (!node.isUp() && questions.isArmed()) {
+                node.startAgainWithin(BETWEEN_STARTS_WHILE_ARMED);
+            }
             if (!settings.node().isEmpty()) {
                 startIfDue(node);
             }

@@ -68,7 +68,7 @@ public final class DiskGate extends ThreadService {
         new DiskProof(config, folder, waitsFor).await();
     }
 
-    /** The broker serves: the services answer from now on. */
+    /** The services answer from now on. */
     @Override
     public void start() {
         answers.ifPresent(EarlyAnswers::close);

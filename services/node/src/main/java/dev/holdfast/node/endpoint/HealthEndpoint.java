@@ -22,17 +22,23 @@ final class HealthEndpoint {
     private final Agent agent;
     private final PoolWatch pool;
     private final IdsFirst ids;
+    private final NodeServices.OwnBroker broker;
 
-    HealthEndpoint(NodeConfig config, Agent agent, PoolWatch pool, IdsFirst ids) {
+    HealthEndpoint(NodeConfig config, Agent agent, PoolWatch pool, IdsFirst ids, NodeServices.OwnBroker broker) {
         this.config = config;
         this.agent = agent;
         this.pool = pool;
         this.ids = ids;
+        this.broker = broker;
     }
 
     @Get(produces = MediaType.TEXT_PLAIN)
     HttpResponse<String> health() {
         String who = config.node() + agent.incarnation().map(incarnation -> "/" + incarnation).orElse("");
+        Optional<String> brokerDown = broker.trouble();
+        if (brokerDown.isPresent()) {
+            return unavailable(who + ": " + brokerDown.get());
+        }
         Optional<String> whyNot = agent.refusal().or(ids::whyWaiting);
         if (whyNot.isPresent()) {
             return unavailable(who + " cannot start yet: " + whyNot.get());

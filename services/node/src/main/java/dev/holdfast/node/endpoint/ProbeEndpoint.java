@@ -5,6 +5,7 @@ import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.service.Followers;
 import dev.holdfast.node.service.IdsFirst;
+import dev.holdfast.node.service.NodeServices;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -21,14 +22,17 @@ final class ProbeEndpoint {
     private final Followers followers;
     private final DecisionWatch watch;
     private final IdsFirst ids;
+    private final NodeServices.OwnBroker broker;
 
     ProbeEndpoint(
-            NodeConfig config, Optional<Agent> agent, Followers followers, DecisionWatch watch, IdsFirst ids) {
+            NodeConfig config, Optional<Agent> agent, Followers followers, DecisionWatch watch, IdsFirst ids,
+            NodeServices.OwnBroker broker) {
         this.config = config;
         this.agent = agent;
         this.followers = followers;
         this.watch = watch;
         this.ids = ids;
+        this.broker = broker;
     }
 
     @Get(uri = "/live", produces = MediaType.TEXT_PLAIN)
@@ -38,7 +42,7 @@ final class ProbeEndpoint {
 
     @Get(uri = "/ready", produces = MediaType.TEXT_PLAIN)
     HttpResponse<String> ready() {
-        return answer("ready", standing().whyNotReady());
+        return answer("ready", broker.trouble().or(standing()::whyNotReady));
     }
 
     private Standing standing() {

@@ -63,7 +63,6 @@ public final class RoleKeeper implements AutoCloseable {
                 Thread.ofPlatform().daemon().name(name).factory());
     }
 
-    /** To be called once the broker serves. */
     public void start() {
         looks.scheduleWithFixedDelay(this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
         work.scheduleWithFixedDelay(this::measure, 0, BETWEEN_MEASURES.toMillis(), TimeUnit.MILLISECONDS);

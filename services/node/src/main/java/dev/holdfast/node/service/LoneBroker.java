@@ -1,6 +1,6 @@
 package dev.holdfast.node.service;
 
-import dev.holdfast.broker.EmbeddedBroker;
+import dev.holdfast.broker.BrokerKeeper;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.DecisionWatch;
@@ -20,7 +20,7 @@ public final class LoneBroker implements NodeService {
 
     private final NodeConfig config;
     private final NodeFolder folder;
-    private EmbeddedBroker broker;
+    private BrokerKeeper broker;
     private IdsFirst idsFirst;
     private DecisionWatch watch;
     private RoleKeeper roles;
@@ -36,7 +36,7 @@ public final class LoneBroker implements NodeService {
     }
 
     @Override
-    public void runsBeside(EmbeddedBroker own) {
+    public void runsBeside(BrokerKeeper own) {
         broker = own;
     }
 
@@ -49,7 +49,7 @@ public final class LoneBroker implements NodeService {
         ClusterLog log = new ClusterLog(clients, decoder);
         idsFirst = new IdsFirst(ids, () -> log.schemasInForce(schemas));
         watch = new DecisionWatch(decoder, _ -> {}, idsFirst::follow, System::nanoTime);
-        roles = new RoleKeeper(config, folder.run(), ServiceName.BROKER, broker.roles(), watch);
+        roles = new RoleKeeper(config, folder.run(), ServiceName.BROKER, broker, watch);
         idsFirst.thenStart(() -> {
             watch.begin(clients.reader("decisions"));
             roles.start();

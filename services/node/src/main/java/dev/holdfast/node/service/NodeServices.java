@@ -1,7 +1,7 @@
 package dev.holdfast.node.service;
 
 import dev.holdfast.alerts.QuorumObservation;
-import dev.holdfast.broker.EmbeddedBroker;
+import dev.holdfast.broker.BrokerKeeper;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -43,9 +44,17 @@ public final class NodeServices implements NodeService {
     private final Routes routes;
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
-    private Optional<EmbeddedBroker> broker = Optional.empty();
+    private Optional<BrokerKeeper> broker = Optional.empty();
     private final List<RoleKeeper> roles = new ArrayList<>();
     private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
+
+    /** @param keeper empty if no broker runs in this process */
+    public record OwnBroker(Optional<BrokerKeeper> keeper) {
+        /** Why it does not serve; empty if it does, or there is none. */
+        public Optional<String> trouble() {
+            return keeper.flatMap(BrokerKeeper::trouble);
+        }
+    }
 
     /** Which services run in this process. */
     public record Present(Set<ServiceName> names) {
@@ -83,7 +92,7 @@ public final class NodeServices implements NodeService {
     }
 
     @Override
-    public void runsBeside(EmbeddedBroker own) {
+    public void runsBeside(BrokerKeeper own) {
         broker = Optional.of(own);
     }
 
@@ -93,7 +102,7 @@ public final class NodeServices implements NodeService {
         boolean decides = config.isVoter() && services.has(ServiceName.QUORUM);
         context = ApplicationContext.builder()
                 .beanDefinitionsProvider(new NodeBeanDefinitions())
-                .singletons(config, folder, routes, services)
+                .singletons(config, folder, routes, services, new OwnBroker(broker))
                 .properties(Map.of(
                         "micronaut.server.host", config.address(),
                         "micronaut.server.port", Ports.http(services.names()),
@@ -116,7 +125,7 @@ public final class NodeServices implements NodeService {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }
         int voters = config.cluster().voters().size();
-        broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own.roles(), watch)));
+        broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own, watch)));
         quorum.ifPresent(own -> roles.add(
                 new RoleKeeper(config, folder.run(), ServiceName.QUORUM, new QuorumRoles(own, voters), watch)));
         context.getBean(IdsFirst.class).thenStart(() -> {
@@ -137,6 +146,16 @@ public final class NodeServices implements NodeService {
     /** With heartbeat the guests end, in order: recovery is told so, and still works then. */
     @Override
     public void close() {
+        close(NodeServices::stop);
+    }
+
+    /** The guard keeps the incarnation when heartbeat's connection ends. */
+    @Override
+    public void closeKeepingGuests() {
+        close(Agent::close);
+    }
+
+    private void close(Consumer<Agent> endOfHeartbeats) {
         if (context == null) {
             return;
         }
@@ -147,7 +166,7 @@ public final class NodeServices implements NodeService {
         }
         roles.forEach(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);
-        context.findBean(Agent.class).ifPresent(NodeServices::stop);
+        context.findBean(Agent.class).ifPresent(endOfHeartbeats);
         context.getBean(Followers.class).close();
         context.close();
     }

@@ -5,13 +5,16 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Wording;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /**
  * Something to know about a cluster that keeps no guest from running. It changes no exit code.
@@ -24,13 +27,7 @@ public record Notice(String name, String says, String advice) {
     public static List<Notice> of(ClusterConfig config) {
         List<Notice> notices = new ArrayList<>();
         ofAccess(config).ifPresent(notices::add);
-        List<String> due = dueForRestart(config);
-        if (!due.isEmpty()) {
-            notices.add(new Notice(
-                    "restart", "a restart is due on " + String.join(", ", due) + ": Holdfast, Java or a library was updated",
-                    (config.reach() instanceof Addresses ? "'systemctl restart holdfast@NODE'" : "'node stop' and 'node start'")
-                            + " on one node at a time. Before each, check that 'status' says all is well"));
-        }
+        notices.addAll(ofUpdates(remedies(config), config.reach() instanceof Addresses));
         return notices;
     }
 
@@ -50,13 +47,40 @@ public record Notice(String name, String says, String advice) {
         return Fields.of("notice", name).and("says", says).and("advice", Wording.here(advice));
     }
 
-    private static List<String> dueForRestart(ClusterConfig config) {
-        Set<String> due = ConcurrentHashMap.newKeySet();
+    /** @param remedies by node, what it answers at {@code /restart-due/remedy} */
+    static List<Notice> ofUpdates(Map<String, String> remedies, boolean hasUnits) {
+        Map<String, String> nodes = new TreeMap<>(remedies).entrySet().stream()
+                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))));
+        String restart = hasUnits ? "'systemctl restart holdfast@NODE'" : "'node stop' and 'node start'";
+        String reload = hasUnits ? "'systemctl reload holdfast@NODE'" : "'node reload'";
+        String updated = ": Holdfast, Java or a library was updated";
+        String inTurn = " on one node at a time. Before each, check that 'status' says all is well";
+        List<Notice> notices = new ArrayList<>();
+        if (nodes.containsKey("restart")) {
+            notices.add(new Notice("restart", "a restart is due on " + nodes.get("restart") + updated, restart + inTurn));
+        }
+        if (nodes.containsKey("reload")) {
+            notices.add(new Notice("restart", "a restart is due on " + nodes.get("reload") + updated,
+                    "a reload is enough, and guests run on: " + reload + inTurn));
+        }
+        if (nodes.containsKey("guard")) {
+            notices.add(new Notice("guard", "the guard still runs its code from before an update on " + nodes.get("guard"),
+                    "when it suits you, " + restart + inTurn));
+        }
+        return notices;
+    }
+
+    /** A node of 0.3 names no remedy, and needs a restart. */
+    private static Map<String, String> remedies(ClusterConfig config) {
+        Map<String, String> remedies = new ConcurrentHashMap<>();
         try (NodeHttp http = new NodeHttp(); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             config.nodes().forEach(node -> threads.submit(() -> http.get(config.addressOf(node), "/restart-due")
                     .filter(answer -> answer.text().equals("yes"))
-                    .ifPresent(_ -> due.add(node))));
+                    .ifPresent(_ -> remedies.put(node, http.get(config.addressOf(node), "/restart-due/remedy")
+                            .filter(answer -> answer.status() == HttpURLConnection.HTTP_OK)
+                            .map(NodeHttp.Answer::text)
+                            .orElse("restart")))));
         }
-        return config.nodes().stream().filter(due::contains).toList();
+        return remedies;
     }
 }

@@ -1,0 +1,223 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.local.NodeProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The process of a node ends, stands still or loses its broker, and the guests run on. {@code -Drestarts=20} repeats kills and reloads. */
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ServicesRestartIT {
+    private static final int RESTARTS = Integer.getInteger("restarts", 1);
+    private static final List<String> NODES = List.of("a", "b", "c");
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final List<LoopFileSystem> logDisks = new ArrayList<>();
+    private TestCluster cluster;
+    private Untouched guests;
+
+    @BeforeAll
+    void start() {
+        LoopFileSystem.assumePossible();
+        cluster = TestCluster.ofItsOwn("db", Blueprint.of(3, "fast"), this::giveTheLogsTheirOwnDisks);
+        guests = Untouched.on(cluster);
+    }
+
+    private void giveTheLogsTheirOwnDisks(LocalMachines machines) {
+        try {
+            for (String node : NODES) {
+                logDisks.add(LoopFileSystem.on(
+                        machines.cluster().folder().node(node).kafka(),
+                        machines.data().resolveSibling(node + ".log-disk"),
+                        LoopFileSystem.Type.EXT4));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        try (TestCluster started = cluster;
+                Untouched _ = guests) {
+            if (started != null) {
+                started.proveSafety();
+            }
+        } finally {
+            logDisks.forEach(LoopFileSystem::close);
+        }
+    }
+
+    @Test
+    @Order(1)
+    void eachNodeIsReloaded() {
+        for (int round = 0; round < RESTARTS; round++) {
+            for (String node : NODES) {
+                outlive("a reload of " + node, () -> {
+                    ProcessIdentity old = services(node);
+                    assertThat(cluster.holdfast(0, "node", "reload", node)).contains("Reloaded " + node);
+                    assertThat(services(node)).isNotEqualTo(old);
+                });
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void theProcessOfOneNodeIsKilled() {
+        int first = NODES.indexOf(machineNode());
+        for (int round = 0; round < RESTARTS; round++) {
+            String node = NODES.get((first + round) % NODES.size());
+            outlive("kill -9 on " + node, () -> killServices(List.of(node)));
+        }
+    }
+
+    @Test
+    @Order(3)
+    void theProcessesOfAllNodesAreKilled() {
+        for (int round = 0; round < RESTARTS; round++) {
+            outlive("kill -9 on all nodes", () -> killServices(NODES));
+        }
+    }
+
+    @Test
+    @Order(4)
+    void aProcessThatStandsStillIsReplacedAndNoOtherNodeIsReloadedMeanwhile() {
+        String frozen = cluster.owner();
+        String other = NODES.get((NODES.indexOf(frozen) + 1) % NODES.size());
+        outlive("a frozen process on " + frozen, () -> {
+            ProcessIdentity old = services(frozen);
+            cluster.machines().signalServices(frozen, "STOP");
+            cluster.awaitLiveness(frozen, Liveness.SUSPECT);
+            assertThat(cluster.holdfast(1, "node", "reload", other)).contains("the log would stand still", "--force");
+            cluster.await("the guard has killed it", PATIENCE, () -> !old.isAlive());
+        });
+    }
+
+    @Test
+    @Order(5)
+    void theDisksOfAllLogsAreFull() {
+        List<ProcessIdentity> before = NODES.stream().map(this::services).toList();
+        Duration waited = outlive("full disks of the logs", () -> {
+            try {
+                cluster.await("all brokers wait for room", PATIENCE, () -> {
+                    NODES.forEach(this::fillLogDisk);
+                    return NODES.stream()
+                            .allMatch(node -> Compose.answer(cluster.httpOf(node), "/ready")
+                                    .contains("cannot write to"));
+                });
+                Waiting.pause(Timing.FAST.silenceUntilFenced());
+            } finally {
+                NODES.forEach(node -> filler(node).toFile().delete());
+            }
+        });
+
+        assertThat(before).as("the nodes' processes").allMatch(ProcessIdentity::isAlive);
+        assertThat(waited).as("the machine's silence").isLessThanOrEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    @Order(6)
+    void aGuestThatWasTakenOverIsStillRestartedAndMoved() {
+        long epoch = cluster.epoch();
+        String owner = cluster.owner();
+        List<NodeProcess> database = cluster.guestProcesses(owner).stream()
+                .filter(process -> cluster.database().equals(process.guest()))
+                .toList();
+        services(owner).kill();
+        database.forEach(process -> process.identity().kill());
+
+        cluster.awaitAnsweringAgain(epoch);
+        cluster.awaitCalm();
+        cluster.moveTo(NODES.get((NODES.indexOf(cluster.owner()) + 1) % NODES.size()));
+        cluster.proveNobodyFencedBut();
+    }
+
+    @Test
+    @Order(7)
+    @Tag("release")
+    void aNodeWhoseServicesDoNotReturnIsFencedAfterTheStatedTime() throws IOException {
+        String node = cluster.owner();
+        List<NodeProcess> running = cluster.guestProcesses(node);
+        Path file = cluster.processes().folder().node(node).nodeYaml();
+        String sound = Files.readString(file);
+        Files.writeString(file, sound + "mistake: [\n");
+        try {
+            services(node).kill();
+            Waiting.pause(PromiseRules.WITHOUT_SERVICES.minusSeconds(10));
+            assertThat(running).allMatch(process -> process.identity().isAlive());
+
+            cluster.awaitLiveness(node, Liveness.FENCED);
+            assertThat(running).noneMatch(process -> process.identity().isAlive());
+            cluster.awaitAnsweringElsewhere(node);
+        } finally {
+            Files.writeString(file, sound);
+        }
+        cluster.awaitCalm();
+        cluster.proveNobodyFencedBut(node);
+    }
+
+    /** All is well afterwards, under the same incarnations. Returns for how long the machine's writes waited. */
+    private Duration outlive(String what, Runnable fault) {
+        List<Incarnation> before = incarnations();
+        Duration waited = guests.outlive(what, () -> {
+            fault.run();
+            guests.awaitProtected();
+        });
+        assertThat(incarnations()).as("incarnations after %s", what).isEqualTo(before);
+        return waited;
+    }
+
+    private List<Incarnation> incarnations() {
+        ClusterState state = cluster.state().orElseThrow();
+        return NODES.stream().map(node -> state.node(node).incarnation()).toList();
+    }
+
+    private String machineNode() {
+        return guests.machine().lastWriter().node();
+    }
+
+    private ProcessIdentity services(String node) {
+        return cluster.processes().node(node).process(NodeProcess.Role.NODE).identity();
+    }
+
+    private void killServices(List<String> nodes) {
+        List<ProcessIdentity> processes = nodes.stream().map(this::services).toList();
+        processes.forEach(ProcessIdentity::kill);
+        cluster.await("they have ended", PATIENCE, () -> processes.stream().noneMatch(ProcessIdentity::isAlive));
+    }
+
+    private Path filler(String node) {
+        return cluster.processes().folder().node(node).kafka().resolve("filler");
+    }
+
+    /** The call fails, and ext4 keeps what it has allocated until then. A broker that ends frees some blocks again. */
+    private void fillLogDisk(String node) {
+        Command.of("fallocate", "--length", "17G", filler(node).toString()).attempt();
+    }
+}
