@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
@@ -61,11 +62,13 @@ class BusyGuestsIT {
             Map<String, Long> epochs = answeringEpochs(cluster);
             Leaders leaders = new Leaders(cluster);
             int[] changes = {0};
+            requirePriorityOfNodesOnly(cluster);
+            // The first answers load classes.
+            measure(cluster, "without load", () -> Waiting.pause(Duration.ofSeconds(3)));
 
             Files.createFile(busy);
             try {
                 measure(cluster, "with one controller", () -> Waiting.pause(LENGTH.dividedBy(3)));
-                requirePriorityOfNodesOnly(cluster);
                 measure(
                         cluster,
                         "while it changes",
@@ -93,6 +96,7 @@ class BusyGuestsIT {
                 .set(ProbeTiming::timeout, Duration.ofSeconds(5))
                 .set(ProbeTiming::failuresBeforeDown, 5)
                 .build();
+        List<CompletableFuture<?>> added = new ArrayList<>();
         for (int guest = 1; guest <= GUESTS; guest++) {
             GuestSpec spec = GuestSpec.builder()
                     .set(GuestSpec::name, "busy-" + guest)
@@ -102,8 +106,9 @@ class BusyGuestsIT {
                     .set(GuestSpec::port, 20_000 + guest)
                     .set(GuestSpec::probe, new ProbeSpec.Command(List.of("true"), patient))
                     .build();
-            operator.declare(spec).orFailed();
+            added.add(CompletableFuture.runAsync(() -> operator.declare(spec).orFailed(), Thread::startVirtualThread));
         }
+        added.forEach(CompletableFuture::join);
         cluster.await(
                 "all guests answer", PATIENCE, () -> answeringEpochs(cluster).size() == GUESTS + 1);
     }
@@ -220,15 +225,10 @@ class BusyGuestsIT {
                 .containsEntry("agent", -10)
                 .containsEntry("replicate-quiet", 0)
                 .containsEntry("scrub", 0);
-        System.out.println("threads that are not raised: "
-                + threads.keySet().stream()
-                        .filter(name -> threads.get(name) >= 0)
-                        .toList());
         for (NodeProcess guest : cluster.guestProcesses(owner)) {
             assertThat(niceOfThreads(guest).values()).as("%s", guest).allMatch(nice -> nice == 0);
         }
         String installed = Compose.answer(cluster.httpOf(owner), "/installed");
-        System.out.println(installed);
         assertThat(installed).contains("priority\ton\tcpu\t");
     }
 

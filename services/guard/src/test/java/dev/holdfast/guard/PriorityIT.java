@@ -83,6 +83,17 @@ class PriorityIT {
     }
 
     @Test
+    void aGuardThatCannotRaiseItselfKeepsAnInheritedValueFromItsGuests() throws Exception {
+        List<String> start = new ArrayList<>(List.of("/bin/sh", "-c", AT_NICE_ZERO, "sh", "nice", "-n", "-5"));
+        start.addAll(List.of("setpriv", "--bounding-set=-sys_nice", "--inh-caps=-sys_nice"));
+        try (Machine machine = new Machine(start)) {
+            machine.startSupervisor();
+
+            assertThat(classes(startGuest(machine))).containsExactly(ORDINARY);
+        }
+    }
+
+    @Test
     void aProcessThatSpinsLeavesTheRealTimeClassUntilItIsCalm() throws Exception {
         assumeTrue(mayUseRealTime(), "needs the real-time class");
         try (Machine machine = new Machine(List.of("/bin/sh", "-c", AT_NICE_ZERO, "sh"))) {

@@ -44,7 +44,7 @@ public final class Priority {
         if (threads == null) {
             return "ordinary";
         }
-        return RealTimeBudget.enter(threads, log) ? "real-time" : "nice " + BEST_NICE;
+        return RealTimeBudget.enter(threads, log) ? "real-time" : "nice " + ThreadClasses.nice();
     }
 
     /**
@@ -100,7 +100,8 @@ public final class Priority {
                     .ifPresent(others -> leaveGroup = List.of(
                             "/bin/sh", "-c", ENTER_GROUP, others.folder().toString()));
             ThreadClasses classes = new ThreadClasses();
-            if (classes.setNiceOfAll(Math.min(nice, present))) {
+            // A value that it has inherited must be kept from its children too.
+            if (classes.setNiceOfAll(Math.min(nice, present)) || (present < 0 && classes.setNiceOfAll(present))) {
                 threads = classes;
                 raiseSession(nice);
             }

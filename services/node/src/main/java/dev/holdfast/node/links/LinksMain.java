@@ -3,6 +3,8 @@ package dev.holdfast.node.links;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +40,9 @@ public final class LinksMain {
     }
 
     private static void run(ClusterFolder folder) throws IOException, InterruptedException {
+        // Heartbeats and promises pass through here, and a cable does not wait for busy guests.
+        NativeCalls.leaveSession();
+        Priority.raiseServices();
         Links links = Links.open(folder);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(links), "links-stop"));
         AtomicFile.replace(folder.links().resolve("links.pid"), ProcessIdentity.self() + "\n");

@@ -34,6 +34,7 @@ public record LinksCommandLine(JavaProgram program, ClusterFolder folder) {
         return List.of(program.java().toString(),
                 "-Xmx16m", "-XX:+UseSerialGC", "-Xss256k", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=8m",
                 "-XX:MaxDirectMemorySize=8m", "-XX:CICompilerCount=1", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError",
+                "--enable-native-access=ALL-UNNAMED",
                 "-cp", program.classPath(), LinksMain.class.getName(), folder.root().toString());
     }
 }
