@@ -70,6 +70,12 @@ public enum Fault {
     COPY_ROTS("copy-rots", true, "a write log or a node's newest snapshot no longer matches its checksums; under rules 4"),
     SLOW_DEATH("slow-death", true, "a guest crashes, and within seconds loses its node or its volume; under rules 4"),
     ROLLBACK("rollback", true, "a guest is rolled back, perhaps after the loss of its node; under rules 4"),
+    KAFKA_CUT("kafka-cut", true, "only Kafka's ports of a node are cut, one way or both; with promises"),
+    GUARDS_CUT("guards-cut", true, "only the guards' ports are cut between a node and one or all others, one way or both; with promises"),
+    GUARDS_LOSSY("guards-lossy", true, "datagrams of a guard are lost, late and out of order; with promises"),
+    LONG_STALL("long-stall", true, "the log takes and gives nothing for longer than any lease; with promises"),
+    SERVICES_AWAY("services-away", true, "a node's services die with its broker, and stay away for a while; with promises"),
+    SERVICES_FROZEN("services-frozen", true, "a node's services stand still until they go on or their guard kills them; with promises"),
     CLOCK_WRONG("clock-wrong", false, "a node's clock runs slower or faster than rho allows"),
     WATCHDOG_LATE("watchdog-late", false, "a guard kills later than the margin allows"),
     LOST_UNSEEN("lost-unseen", false, "acknowledged records vanish from the heartbeat log without a trace"),
@@ -103,6 +109,11 @@ public enum Fault {
                     LEVEL_CHANGED, LEVEL_LIES -> true;
             default -> false;
         };
+    }
+
+    /** Whether it strikes only a cluster whose guards exchange promises. */
+    public boolean needsPromises() {
+        return List.of(KAFKA_CUT, GUARDS_CUT, GUARDS_LOSSY, LONG_STALL, SERVICES_AWAY, SERVICES_FROZEN).contains(this);
     }
 
     /** Whether it strikes the copies of a guest's volume. */
@@ -145,8 +156,10 @@ public enum Fault {
                         + "'; use assumed, beyond, or any of " + Arrays.stream(values()).map(Fault::id).toList()));
     }
 
-    /** Those of {@link #assumed} under which all guests are plain programs, without order, rules or planned work. */
+    /** Those of {@link #assumed} under which all guests are plain programs, without order, rules, planned work or promises. */
     public static List<Fault> assumedForPlainGuests() {
-        return assumed().stream().filter(fault -> !List.of(MIGRATION, DISARM, PLANNED_WORK).contains(fault) && !fault.isOfDisks()).toList();
+        return assumed().stream()
+                .filter(fault -> !List.of(MIGRATION, DISARM, PLANNED_WORK).contains(fault) && !fault.isOfDisks() && !fault.needsPromises())
+                .toList();
     }
 }

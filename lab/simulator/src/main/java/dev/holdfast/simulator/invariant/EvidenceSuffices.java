@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToLongFunction;
 
-/** Whatever discharges a runner names enough evidence, and the evidence is true (rules R6 and R8). */
+/** Whatever discharges a runner names enough evidence, and the evidence is true (rules R6, R8 and V5). */
 public final class EvidenceSuffices extends Invariant {
 
     private static final int WITNESSES = 2;
@@ -43,6 +43,7 @@ public final class EvidenceSuffices extends Invariant {
     private static final class Beats {
         private final Deque<Appended> all = new ArrayDeque<>();
         private Duration silence = Duration.ZERO;
+        private final Deque<GuardStep.Answered> promises = new ArrayDeque<>();
 
         /** The greatest of something over those that stood on the log before that input; 0 for none. */
         private long last(ToLongFunction<Appended> what, Decision decision, long inputAt) {
@@ -81,6 +82,17 @@ public final class EvidenceSuffices extends Invariant {
     }
 
     @Override
+    public void guard(GuardStep step) {
+        if (step instanceof GuardStep.Answered answer && answer.yes()) {
+            Deque<GuardStep.Answered> promises = lives.get(new Life(answer.node(), answer.ask().incarnation())).promises;
+            promises.addLast(answer);
+            while (promises.getFirst().at() < answer.at() - KEPT_NANOS) {
+                promises.removeFirst();
+            }
+        }
+    }
+
+    @Override
     public void reported(Message report) {
         if (report instanceof GuestReport.GuestStopped || report instanceof GuestReport.StartFailed) {
             GuestReport end = (GuestReport) report;
@@ -93,6 +105,8 @@ public final class EvidenceSuffices extends Invariant {
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
         switch (decision.event()) {
             case NodeEvent.NodeSuspected event ->
+                checkTruth(decision, new Life(event.node(), event.incarnation()), inputNanos);
+            case NodeEvent.PromisesEnded event ->
                 checkTruth(decision, new Life(event.node(), event.incarnation()), inputNanos);
             case NodeEvent.NodeFenced event -> {
                 checkTruth(decision, new Life(event.node(), event.incarnation()), inputNanos);
@@ -157,17 +171,24 @@ public final class EvidenceSuffices extends Invariant {
             boolean counts = state.isVoter(evidence.witness())
                     && !evidence.witness().equals(event.node())
                     && !fenced.contains(new Life(evidence.witness(), evidence.incarnation()))
-                    && evidence.proven().compareTo(silence) >= 0;
+                    && evidence.proven().compareTo(silence) >= 0
+                    && beats.promises.stream().noneMatch(yes -> binds(yes, evidence.witness(), inputNanos));
             if (counts) {
                 witnesses.add(evidence.witness());
             }
         }
         require(witnesses.size() >= WITNESSES, event.summary() + ": only " + witnesses + " prove "
-                + silence.toMillis() + " ms, which its own beats name");
+                + silence.toMillis() + " ms, which its own beats name, and have no promise open");
         long sent = beats.last(Appended::sent, decision, inputNanos);
         // As the slowest clock shows it that the silent node may have.
         Duration silent = Duration.ofNanos((long) ((inputNanos - sent) * (1 - rho.getAsDouble())));
         require(silent.compareTo(silence) >= 0, event.summary() + ", but it sent a beat "
                 + silent.toMillis() + " ms before, which is worth " + silence.toMillis() + " ms");
+    }
+
+    /** Whether the node may still run on that word of the witness, as the slowest clock shows it. */
+    private boolean binds(GuardStep.Answered yes, String witness, long inputNanos) {
+        return yes.voter().equals(witness) && yes.at() <= inputNanos
+                && (inputNanos - yes.sentAt()) * (1 - rho.getAsDouble()) < yes.ask().span().toNanos();
     }
 }

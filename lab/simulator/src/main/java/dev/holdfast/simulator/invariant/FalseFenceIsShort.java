@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a false proof can do has an end (F9). The watchdog's time is the bound, as the node may stand still right after reading. */
+/**
+ * What a false proof can do has an end (F9). The watchdog's time is the bound, as the node may stand still right after reading. A guard
+ * that holds the lease feeds itself, so there only the time counts in which the services run.
+ */
 public final class FalseFenceIsShort extends Invariant {
 
     private static final long LATE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -18,6 +21,7 @@ public final class FalseFenceIsShort extends Invariant {
     /** When each incarnation read its fence. */
     private final Map<String, Long> readAt = new HashMap<>();
 
+    private final Map<String, Long> stoodStill = new HashMap<>();
     private long now;
     private long longestWd;
 
@@ -40,10 +44,24 @@ public final class FalseFenceIsShort extends Invariant {
     }
 
     @Override
+    public void guard(GuardStep step) {
+        if (step instanceof GuardStep.ServicesPaused paused
+                && readAt.containsKey(paused.node() + "/" + paused.incarnation())) {
+            stoodStill.merge(paused.node() + "/" + paused.incarnation(), paused.nanos(), Long::sum);
+        }
+        if (step instanceof GuardStep.ServicesEnded ended) {
+            // The next process reads it anew.
+            readAt.remove(ended.node() + "/" + ended.incarnation());
+            stoodStill.remove(ended.node() + "/" + ended.incarnation());
+        }
+    }
+
+    @Override
     public void committed(List<Input> inputs, ClusterState state, Collection<Run> running) {
         for (Run run : running) {
-            long at = readAt.getOrDefault(run.node() + "/" + run.incarnation(), -1L);
-            if (at >= 0 && now - at > longestWd + LATE_NANOS) {
+            String life = run.node() + "/" + run.incarnation();
+            long at = readAt.getOrDefault(life, -1L);
+            if (at >= 0 && now - at - stoodStill.getOrDefault(life, 0L) > longestWd + LATE_NANOS) {
                 fail(run + " still runs " + (now - at) / 1_000_000 + " ms after its node read that it is fenced");
             }
         }

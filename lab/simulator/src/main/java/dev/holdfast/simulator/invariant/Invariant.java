@@ -47,6 +47,9 @@ public abstract class Invariant {
     /** A lease was begun, renewed or used. */
     public void lease(LeaseStep step) {}
 
+    /** Something happened to a guard that holds the lease. */
+    public void guard(GuardStep step) {}
+
     /** A node read that its present incarnation is fenced. */
     public void readOwnFence(String node, Incarnation incarnation) {}
 

@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * A lease counts from sending, and is one chain: once it was over it is never held again, and a beat that names a shorter
- * one gives the rest of the longer one up (rules R2, R3 and R5).
+ * one gives the rest of the longer one up (rules R2, R3 and R5). Enough promises are links of that chain too, and count from the
+ * sending of their ask (rule V3).
  */
 public final class LeaseIsUnbroken extends Invariant {
 
@@ -19,13 +20,19 @@ public final class LeaseIsUnbroken extends Invariant {
         private Duration length;
         private long shorterSince = Long.MIN_VALUE;
         private boolean granted;
+        private final ReceivedPromises promises = new ReceivedPromises();
+        private long wd;
+
+        private long end() {
+            return Math.max(until, promises.leaseEnd(wd));
+        }
     }
 
     private final Map<Life, Chain> chains = new HashMap<>();
 
     @Override
     public String sentence() {
-        return "a lease counts from the sending of acknowledged beats, and once it was over it is never held again";
+        return "a lease counts from the sending of acknowledged beats and answered asks, and once it was over it is never held again";
     }
 
     @Override
@@ -41,6 +48,20 @@ public final class LeaseIsUnbroken extends Invariant {
                 chain.length = sent.lease();
             }
             case LeaseStep.Acknowledged acknowledged -> renew(chains.get(life), acknowledged);
+            case LeaseStep.Promised promised -> {
+                Chain chain = chains.get(life);
+                if (chain.granted && promised.at() < chain.end()) {
+                    chain.promises.add(promised);
+                }
+            }
+            case LeaseStep.Renewed renewed -> {
+                Chain chain = chains.get(life);
+                chain.wd = renewed.wd().toNanos();
+                if (!chain.granted || renewed.deadline() > chain.end()) {
+                    fail("the guard of " + renewed.node() + "/" + renewed.incarnation() + " lets its guests run "
+                            + (renewed.deadline() - chain.end()) / 1_000_000 + " ms beyond its lease");
+                }
+            }
             case LeaseStep.Used used -> {
                 Chain chain = chains.get(life);
                 require(chain != null && chain.granted && used.at() < chain.until, used.node() + "/" + used.incarnation()
@@ -59,7 +80,7 @@ public final class LeaseIsUnbroken extends Invariant {
     }
 
     private static void renew(Chain chain, LeaseStep.Acknowledged acknowledged) {
-        if (acknowledged.at() < chain.until) {
+        if (acknowledged.at() < chain.end()) {
             chain.granted = true;
             if (acknowledged.sentAt() >= chain.shorterSince) {
                 chain.until = Math.max(chain.until, acknowledged.sentAt() + acknowledged.lease().toNanos());

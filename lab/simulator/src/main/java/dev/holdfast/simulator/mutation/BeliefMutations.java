@@ -51,7 +51,7 @@ final class BeliefMutations {
                 if (!(input.body() instanceof FenceReport report) || !state.node(report.node()).isLive()) {
                     return super.decide(state, input);
                 }
-                NodeState silent = suspect(state.node(report.node()));
+                NodeState silent = state.node(report.node()).with(Liveness.SUSPECT);
                 OperatorCommand word = new OperatorCommand(
                         input.at().toString(), report.by(), report.detail(), Instant.EPOCH,
                         new OperatorCommand.ConfirmOff(report.node()));
@@ -60,14 +60,6 @@ final class BeliefMutations {
                         with(input, word));
             }
         };
-    }
-
-    private static NodeState suspect(NodeState node) {
-        return new NodeState(
-                node.name(), node.incarnation(), node.bootId(), Liveness.SUSPECT, node.draining(), node.maintenance(),
-                node.shutdown(), node.poolVerdict(), node.lastOffset(), node.lastSeq(), node.firstSeq(), node.sentAt(),
-                node.silence(), node.guardKind(), node.settingsVersion(), node.running(), node.pool(), node.bases(),
-                node.refused(), node.replaced());
     }
 
     /** What is believed of a guest without its node's word; null for nothing. */

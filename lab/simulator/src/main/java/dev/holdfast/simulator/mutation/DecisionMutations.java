@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.mutation;
 
+import dev.holdfast.core.builder.RecordBuilder;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
@@ -23,12 +24,12 @@ final class DecisionMutations {
     private DecisionMutations() {}
 
     /** Changes a beat before it is read. */
-    private interface Beats {
+    interface Beats {
 
         Heartbeat read(ClusterState state, Heartbeat beat, long offset);
     }
 
-    private static Parts reading(Beats beats) {
+    static Parts reading(Beats beats) {
         return new Parts() {
             @Override
             public DecisionMaker.Outcome decide(ClusterState state, Input input) {
@@ -57,7 +58,7 @@ final class DecisionMutations {
         return new Heartbeat(
                 beat.node(), beat.topicId(), beat.incarnation(), beat.bootId(), beat.seq(), beat.seen(),
                 beat.ackedSeq(), beat.ackedOffset(), beat.sentAt(), lease, wd, beat.guardKind(), beat.settingsVersion(),
-                beat.running(), beat.pool());
+                beat.running(), beat.pool(), beat.host(), beat.roles(), beat.guard());
     }
 
     /** What earlier beats named is forgotten with the next one. */
@@ -76,11 +77,7 @@ final class DecisionMutations {
 
     private static ClusterState judgedBy(Heartbeat beat, ClusterState state) {
         NodeState node = state.node(beat.node());
-        NodeState judged = new NodeState(
-                node.name(), node.incarnation(), node.bootId(), node.liveness(), node.draining(),
-                node.maintenance(), node.shutdown(), node.poolVerdict(), node.lastOffset(),
-                node.lastSeq(), node.firstSeq(), node.sentAt(), beat.leaseAndWd(), node.guardKind(),
-                node.settingsVersion(), node.running(), node.pool(), node.bases(), node.refused(), node.replaced());
+        NodeState judged = node.withSilence(beat.leaseAndWd());
         return with(state, state.nextOffset(), Sorted.with(state.nodes(), judged.name(), judged));
     }
 
@@ -89,7 +86,7 @@ final class DecisionMutations {
         return reading((state, beat, offset) -> new Heartbeat(
                 beat.node(), beat.topicId(), beat.incarnation(), beat.bootId(), beat.seq(), beat.seen(), beat.seq() - 1,
                 offset - 1, beat.sentAt(), beat.lease(), beat.wd(), beat.guardKind(), beat.settingsVersion(),
-                beat.running(), beat.pool()));
+                beat.running(), beat.pool(), beat.host(), beat.roles(), beat.guard()));
     }
 
     /** Which beat it was that stood at an offset is not looked at. */
@@ -117,7 +114,7 @@ final class DecisionMutations {
         return new Heartbeat(
                 beat.node(), beat.topicId(), beat.incarnation(), beat.bootId(), seq, seen, ackedSeq, beat.ackedOffset(),
                 beat.sentAt(), beat.lease(), beat.wd(), beat.guardKind(), beat.settingsVersion(),
-                beat.running(), beat.pool());
+                beat.running(), beat.pool(), beat.host(), beat.roles(), beat.guard());
     }
 
     static Parts oldBootAccepted() {
@@ -127,7 +124,7 @@ final class DecisionMutations {
             return !old ? beat : new Heartbeat(
                     beat.node(), beat.topicId(), node.incarnation(), node.bootId(), beat.seq(), beat.seen(),
                     beat.ackedSeq(), beat.ackedOffset(), beat.sentAt(), beat.lease(), beat.wd(), beat.guardKind(),
-                    beat.settingsVersion(), beat.running(), beat.pool());
+                    beat.settingsVersion(), beat.running(), beat.pool(), beat.host(), beat.roles(), beat.guard());
         });
     }
 
@@ -151,11 +148,7 @@ final class DecisionMutations {
     }
 
     private static ClusterState withBases(ClusterState state, NodeState node, NodeState from) {
-        NodeState kept = new NodeState(
-                node.name(), node.incarnation(), node.bootId(), node.liveness(), node.draining(), node.maintenance(),
-                node.shutdown(), node.poolVerdict(), node.lastOffset(), node.lastSeq(),
-                node.firstSeq(), node.sentAt(), node.silence(), node.guardKind(), node.settingsVersion(),
-                node.running(), node.pool(), from.bases(), node.refused(), node.replaced());
+        NodeState kept = RecordBuilder.from(node).set(NodeState::bases, from.bases()).build();
         return with(state, state.nextOffset(), Sorted.with(state.nodes(), kept.name(), kept));
     }
 
@@ -197,11 +190,7 @@ final class DecisionMutations {
     }
 
     private static NodeState standing(NodeState node, PoolStanding standing) {
-        return new NodeState(
-                node.name(), node.incarnation(), node.bootId(), node.liveness(), node.draining(), node.maintenance(),
-                node.shutdown(), new PoolVerdict(standing, node.poolVerdict().health()), node.lastOffset(),
-                node.lastSeq(), node.firstSeq(), node.sentAt(), node.silence(), node.guardKind(), node.settingsVersion(), node.running(), node.pool(),
-                node.bases(), node.refused(), node.replaced());
+        return RecordBuilder.from(node).set(NodeState::poolVerdict, new PoolVerdict(standing, node.poolVerdict().health())).build();
     }
 
     /** Neither by the offsets, nor by what beats quote that was never read. */

@@ -6,6 +6,10 @@ import static dev.holdfast.simulator.fault.Fault.BMC_SILENT;
 import static dev.holdfast.simulator.fault.Fault.DECIDER_LAG;
 import static dev.holdfast.simulator.fault.Fault.DISARM;
 import static dev.holdfast.simulator.fault.Fault.FENCE_COMMAND;
+import static dev.holdfast.simulator.fault.Fault.GUARDS_CUT;
+import static dev.holdfast.simulator.fault.Fault.GUARDS_LOSSY;
+import static dev.holdfast.simulator.fault.Fault.GUARD_DEATH;
+import static dev.holdfast.simulator.fault.Fault.KAFKA_CUT;
 import static dev.holdfast.simulator.fault.Fault.LEVEL_CHANGED;
 import static dev.holdfast.simulator.fault.Fault.LOG_GAP;
 import static dev.holdfast.simulator.fault.Fault.MIGRATION;
@@ -16,6 +20,7 @@ import static dev.holdfast.simulator.fault.Fault.PDU_CONFUSED;
 import static dev.holdfast.simulator.fault.Fault.PEER_CUT;
 import static dev.holdfast.simulator.fault.Fault.PLANNED_WORK;
 import static dev.holdfast.simulator.fault.Fault.POWER_LOSS;
+import static dev.holdfast.simulator.fault.Fault.SERVICES_AWAY;
 import static dev.holdfast.simulator.fault.Fault.SLOW_LOG;
 import static dev.holdfast.simulator.fault.Fault.STALL;
 import static dev.holdfast.simulator.fault.Fault.UNASKED_REPORT;
@@ -194,7 +199,29 @@ public enum Mutation {
     ARMED_UNHEARD("armed-unheard", "the cluster counts as armed while a silent node may still read the order to disarm",
             PlanMutations::armedUnheard, DISARM, CUT_OFF),
     DISARMED_LOSS_HIDDEN("disarmed-loss-hidden", "the guest of a disarmed node is taken to have ended with the last heartbeat",
-            PlanMutations::lossUntilLastHeartbeat, DISARM, POWER_LOSS);
+            PlanMutations::lossUntilLastHeartbeat, DISARM, POWER_LOSS),
+    PROMISE_TOO_SHORT("promise-too-short", "a guard releases a node that may still run on its promise",
+            PromiseMutations::tooShort, GUARDS_CUT, CUT_OFF),
+    PROMISE_FROM_ARRIVAL("promise-from-arrival", "a promise counts from the arrival of the answer, not from the sending of the ask",
+            PromiseMutations::fromArrival, GUARDS_LOSSY, KAFKA_CUT),
+    RELEASE_NOT_LATCHED("release-not-latched", "a guard promises again while its release is its last word on the log",
+            PromiseMutations::releaseNotLatched, GUARDS_CUT, KAFKA_CUT),
+    PROMISE_IGNORED("promise-ignored", "a witness counts for a fence though it has not released the node",
+            PromiseMutations::ignored, KAFKA_CUT),
+    CUT_WHILE_HEARD("cut-while-heard", "the power of a node is cut while the witnesses hear its guard",
+            PromiseMutations::cutWhileHeard, KAFKA_CUT, BMC_SILENT),
+    PROMISE_BEFORE_ARMING("promise-before-arming", "a guard promises before a heartbeat of its incarnation says so",
+            PromiseMutations::beforeArming, GUARD_DEATH, KAFKA_CUT),
+    PROMISES_FOR_EVER("promises-for-ever", "guards go on promising after the log has ended that",
+            PromiseMutations::forEver, KAFKA_CUT),
+    RESTART_NOT_AWAITED("restart-not-awaited", "services that restart get no more time than a node that has lost the log",
+            PromiseMutations::restartNotAwaited, SERVICES_AWAY),
+    GUARD_ENDS_WITH_SERVICES("guard-ends-with-services", "a guard kills its guests when the services end",
+            PromiseMutations::endsWithServices, SERVICES_AWAY),
+    GUESTS_INHERITED("guests-inherited", "restarted services begin a new incarnation while the guests of the old one run",
+            PromiseMutations::guestsInherited, SERVICES_AWAY),
+    PROMISED_LOSS_HIDDEN("promised-loss-hidden", "a guest that ran on promises is taken to have ended with the last heartbeat",
+            PromiseMutations::lossHidden, KAFKA_CUT, PAIR_CUT);
 
     private final String id;
     private final String sentence;

@@ -16,6 +16,8 @@ import dev.holdfast.core.lease.ChainedLease;
 import dev.holdfast.core.lease.Lease;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.Ask;
+import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
@@ -96,6 +98,31 @@ public class Parts {
 
     /** Whether an incarnation ends when it reads that it is fenced. */
     public boolean lapsesAtOwnFence() {
+        return true;
+    }
+
+    /** Whether a guard answers that ask with "yes". */
+    public boolean answer(GivenPromises given, String node, Ask ask, boolean isArmed, Duration now) {
+        return isArmed && given.asked(node, ask, now);
+    }
+
+    /** The ask from which a "yes" that arrives now counts. */
+    public Ask counted(Ask answered, Duration now) {
+        return answered;
+    }
+
+    /** Whether a guard refuses the nodes whose promises the log has ended. */
+    public boolean endsPromises() {
+        return true;
+    }
+
+    /** Whether a guard that holds the lease goes on when its services end. */
+    public boolean outlivesServices() {
+        return true;
+    }
+
+    /** Whether services resume the incarnation that their guard holds, instead of beginning another. */
+    public boolean resumes() {
         return true;
     }
 

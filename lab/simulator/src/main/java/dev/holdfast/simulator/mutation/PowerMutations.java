@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.mutation;
 
+import dev.holdfast.core.builder.RecordBuilder;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.fence.CutOrder;
@@ -77,32 +78,9 @@ final class PowerMutations {
             return node;
         }
         Base counted = new Base(base.witness(), base.since(), base.offset(), base.rounds() + 1, base.acked());
-        return new NodeState(
-                node.name(),
-                node.incarnation(),
-                node.bootId(),
-                node.liveness(),
-                node.draining(),
-                node.maintenance(),
-                node.shutdown(),
-                node.poolVerdict(),
-                node.lastOffset(),
-                node.lastSeq(),
-                node.firstSeq(),
-                node.sentAt(),
-                node.silence(),
-                node.guardKind(),
-                node.settingsVersion(),
-                node.running(),
-                node.pool(),
-                node.host(),
-                Sorted.with(node.bases(), witness.node(), counted),
-                node.refused(),
-                node.replaced(),
-                node.fencing(),
-                node.roles(),
-                node.watchdog(),
-                node.readiness());
+        return RecordBuilder.from(node)
+                .set(NodeState::bases, Sorted.with(node.bases(), witness.node(), counted))
+                .build();
     }
 
     static Parts cutWhileFrozen() {

@@ -27,8 +27,11 @@ public sealed interface Action {
     /** Frozen services go on, unless the guard has killed them meanwhile. */
     record Thaw(String node) implements OnNode {}
 
-    /** Nothing gets from the node to the log, nor back. */
+    /** Nothing gets from the node to the log or to another guard, nor back. */
     record Cut(String node) implements OnNode {}
+
+    /** Nothing gets from the node to the log, nor back. Its guard still reaches the others. */
+    record CutKafka(String node) implements OnNode {}
 
     record Heal(String node) implements OnNode {}
 

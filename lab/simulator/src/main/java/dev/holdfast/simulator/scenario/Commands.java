@@ -70,7 +70,9 @@ public final class Commands {
         verb("fail store NODE", "a decision maker there can neither read nor commit",
                 (cast, given) -> List.of(new Action.StoreFails(cast.node(given[0]))));
         verb("heal store NODE", "it can again", (cast, given) -> List.of(new Action.StoreWorks(cast.node(given[0]))));
-        verb("cut NODES", "nothing gets from the nodes to the log, nor back",
+        verb("cut kafka NODES", "nothing gets from the nodes to the log, nor back; their guards still talk",
+                (cast, given) -> cast.each(given[0], Action.CutKafka::new));
+        verb("cut NODES", "nothing gets from the nodes to the log or to other guards, nor back",
                 (cast, given) -> cast.each(given[0], Action.Cut::new));
         verb("heal NODES", "it does again", (cast, given) -> cast.each(given[0], Action.Heal::new));
         verb("kill guard NODE", "the guard dies, and its guests with it",

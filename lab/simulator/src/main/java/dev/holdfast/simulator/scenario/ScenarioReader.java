@@ -175,7 +175,7 @@ public final class ScenarioReader {
         check(!steps.isEmpty(), "there is no command; one must be like 'at 0 s  power off a'");
         if (mistakes.isEmpty()) {
             try {
-                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing);
+                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing, true);
             } catch (IllegalArgumentException wrong) {
                 check(false, wrong.getMessage());
             }

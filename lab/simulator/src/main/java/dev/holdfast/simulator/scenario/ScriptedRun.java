@@ -50,6 +50,9 @@ public final class ScriptedRun {
                 setting.fencing() == null ? List.of() : setting.fencing().levels(),
                 setting.fencing() == null ? Duration.ZERO : setting.fencing().powerOnAfter(),
                 setting.seed(), seen);
+        if (setting.promises()) {
+            cluster.usePromises();
+        }
     }
 
     // ---- what is done
@@ -115,6 +118,7 @@ public final class ScriptedRun {
             case Action.Freeze freeze -> cluster.freeze(freeze.node());
             case Action.Thaw thaw -> cluster.thaw(thaw.node());
             case Action.Cut cut -> cluster.cut(cut.node());
+            case Action.CutKafka cut -> cluster.cutKafka(cut.node());
             case Action.Heal heal -> cluster.heal(heal.node());
             case Action.SilenceBmc silence -> cluster.silenceBmc(silence.node());
             case Action.HangAgents hang -> cluster.hangAgents(hang.node());

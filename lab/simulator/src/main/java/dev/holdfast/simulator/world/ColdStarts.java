@@ -79,7 +79,7 @@ final class ColdStarts {
     }
 
     private boolean lacksAnother(Machine absent) {
-        return world.machines.stream().anyMatch(machine -> machine != absent && (!machine.isConnected() || machine.stopped));
+        return world.machines.stream().anyMatch(machine -> machine != absent && (!machine.isConnected() || machine.stopped || machine.refused));
     }
 
     private boolean isSteady() {

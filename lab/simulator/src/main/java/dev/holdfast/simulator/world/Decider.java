@@ -288,7 +288,8 @@ public final class Decider {
             case NodeEvent.NodeFenced fenced ->
                 world.log.write(world.log.events, fenced.entity(), new Published(fenced));
             case PowerOrder order -> world.log.write(world.log.fenceCommands, order.node(), new Published(order));
-            case NodeEvent other when world.rack != null -> world.log.write(world.log.events, other.node(), new Published(other));
+            case NodeEvent other when world.rack != null || world.hasPromises ->
+                world.log.write(world.log.events, other.node(), new Published(other));
             default -> { }
         }
     }

@@ -74,6 +74,13 @@ public final class GuestProcesses {
         return List.copyOf(table.keySet());
     }
 
+    /** Each guest that is not proven dead, with its epoch. */
+    Map<String, Long> epochs() {
+        Map<String, Long> epochs = new LinkedHashMap<>();
+        table.forEach((guest, entry) -> epochs.put(guest, entry.order.epoch()));
+        return epochs;
+    }
+
     // ---- starting and stopping
 
     void start(StartGuest order, Incarnation by, Answer answer) {
@@ -129,7 +136,7 @@ public final class GuestProcesses {
     }
 
     /** Whether it is the target of a live migration that has not run yet. */
-    boolean waits(String guest) {
+    public boolean waits(String guest) {
         return table.containsKey(guest) && table.get(guest).waits;
     }
 

@@ -252,7 +252,7 @@ final class GuestWork {
 
         @Override
         public Permit permit() {
-            return new Permit(life.holdsLease(), life.mayStartGuests());
+            return life.permit();
         }
 
         @Override

@@ -19,6 +19,7 @@ final class Host {
 
     private final Machine machine;
     private HostReport filed;
+    private Life filedBy;
 
     Host(Machine machine) {
         this.machine = machine;
@@ -38,8 +39,9 @@ final class Host {
                         .collect(Collectors.toMap(guest -> guest, life.world.usage::get)),
                 0,
                 null);
-        if (!report.equals(filed)) {
+        if (!report.equals(filed) || life != filedBy) {
             filed = report;
+            filedBy = life;
             life.guestReports.file(report);
         }
         Plans plans = life.world.committed().plans();

@@ -14,6 +14,7 @@ import dev.holdfast.simulator.invariant.FalseFenceIsShort;
 import dev.holdfast.simulator.invariant.FencedNeverActs;
 import dev.holdfast.simulator.invariant.FencingEnds;
 import dev.holdfast.simulator.invariant.GoodCopyIsKept;
+import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.Invariant;
 import dev.holdfast.simulator.invariant.LeaseIsUnbroken;
 import dev.holdfast.simulator.invariant.LeaseStep;
@@ -26,12 +27,15 @@ import dev.holdfast.simulator.invariant.OffIsTrue;
 import dev.holdfast.simulator.invariant.OwnFenceEndsLease;
 import dev.holdfast.simulator.invariant.PlansAreKept;
 import dev.holdfast.simulator.invariant.PowerStep;
+import dev.holdfast.simulator.invariant.PromisesAreKept;
+import dev.holdfast.simulator.invariant.PromisesKeepGuests;
 import dev.holdfast.simulator.invariant.RefuserIsPassedOver;
 import dev.holdfast.simulator.invariant.RollbackIsDone;
 import dev.holdfast.simulator.invariant.RulesAreRestored;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
 import dev.holdfast.simulator.invariant.StateIsItsFold;
+import dev.holdfast.simulator.invariant.StatedLossIsTrue;
 import dev.holdfast.simulator.invariant.StoppedStaysStopped;
 import dev.holdfast.simulator.invariant.UnfitPoolIsNoTarget;
 import dev.holdfast.simulator.invariant.VolumeChange;
@@ -58,7 +62,8 @@ public final class Judges {
                 new EpochsNeverRepeat(), new EvidenceSuffices(rho), new NoSilentLoss(), new NoRollback(),
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
                 new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept(),
-                new WaitsAreJustified(), new RulesAreRestored(), new GoodCopyIsKept(), new RollbackIsDone()));
+                new WaitsAreJustified(), new RulesAreRestored(), new GoodCopyIsKept(), new RollbackIsDone(),
+                new PromisesAreKept(), new PromisesKeepGuests(), new StatedLossIsTrue()));
     }
 
     /** These, and those of power fencing. */
@@ -122,6 +127,12 @@ public final class Judges {
     void lease(LeaseStep step) {
         for (Invariant each : all) {
             each.lease(step);
+        }
+    }
+
+    void guard(GuardStep step) {
+        for (Invariant each : all) {
+            each.guard(step);
         }
     }
 

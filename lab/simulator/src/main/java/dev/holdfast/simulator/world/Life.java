@@ -2,6 +2,7 @@ package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.agent.Feeder;
+import dev.holdfast.core.agent.GuestHost;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.Pulse;
@@ -12,6 +13,7 @@ import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
+import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
@@ -20,6 +22,7 @@ import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
 import dev.holdfast.simulator.world.log.Logged;
 import dev.holdfast.simulator.world.log.Published;
@@ -30,11 +33,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * One incarnation of a node's services, in the order in which the product begins it: the log read to its end, nothing
- * of before alive, the incarnation filed, the orders positioned, and only then the first beat.
+ * of before alive, the incarnation filed, the orders positioned, and only then the first beat. If the guard still holds the lease of
+ * an incarnation whose process has ended, that one is resumed instead.
  */
 public final class Life extends Services {
 
@@ -43,7 +48,7 @@ public final class Life extends Services {
     private static final int BEATS_BETWEEN_CHECKS = 120;
     private static final long LOOK = 100 * Chance.MILLI;
 
-    final RunningGuests running = new RunningGuests();
+    RunningGuests running = new RunningGuests();
     public final SeenBeats seen = new SeenBeats();
     final Reports guestReports;
     public final Reports replicaReports;
@@ -57,6 +62,10 @@ public final class Life extends Services {
     private Incarnation incarnation;
     private Beating beating;
     private Feeder feeder;
+    /** Null with a guard of release 0.3. */
+    private GuardConnection connection;
+    /** The last beat of the process before; 0 unless the incarnation is resumed. */
+    private long resumedAfter;
     private Fencer fencer;
     private Reader powerOrders;
     private boolean stopping;
@@ -110,6 +119,10 @@ public final class Life extends Services {
         }
         newsFrom = world.log.events.end();
         settings = world.settings();
+        if (machine.guard != null && machine.guard.awaitsServices() && world.parts.resumes()) {
+            resume(machine.guard.resume(this));
+            return;
+        }
         KnownBeat newest = world.log.newestBeat(machine.name);
         if (machine.disk.incarnation != null && world.parts.diskWentBack(
                 machine.disk.incarnation.incarnation(), machine.disk.beat, newest)) {
@@ -137,20 +150,45 @@ public final class Life extends Services {
         }
     }
 
+    private void resume(GuardProcess.Present present) {
+        incarnation = present.incarnation();
+        if (IncarnationRule.isOver(incarnation, world.committed().node(machine.name))) {
+            world.rule("NOT_RESUMED");
+            world.invariants.readOwnFence(machine.name, incarnation);
+            vanish();
+            machine.guard.giveUp(incarnation, false);
+            machine.lifeEnded(this, Duration.ZERO);
+            return;
+        }
+        world.note(() -> machine + ": resumes " + incarnation);
+        world.rule("RESUMED");
+        running = new RunningGuests(machine.guard.guests().epochs(), _ -> { });
+        resumedAfter = machine.guard.lastSeq();
+        connection = new GuardConnection(this, settings);
+        beginBeating();
+        readers.get(1).goBack(world.log.guestCommands.end() - present.guestOrders());
+        readers.get(2).goBack(world.log.replicaCommands.end() - present.replicaOrders());
+    }
+
     private void awaitQuiet() {
-        if (machine.guard == null || !machine.guard.isQuiet() || machine.diskHangs() > 0) {
+        // Only a known mistake comes here while the guard waits for its services.
+        if (machine.guard == null || !machine.guard.isQuiet() && !machine.guard.awaitsServices() || machine.diskHangs() > 0) {
             in(LOOK, this::awaitQuiet);
             return;
         }
         in(world.chance.millis(1, 10), () -> {
             machine.disk.incarnation = new IncarnationRule.Filed(machine.bootId, incarnation);
+            world.note(() -> machine + ": begins as " + incarnation);
+            world.rule("R1_BEGUN");
+            if (machine.guard != null && machine.guard.promises != null) {
+                machine.guard.begin(incarnation);
+                connection = new GuardConnection(this, settings);
+            }
             beginBeating();
         });
     }
 
     private void beginBeating() {
-        world.note(() -> machine + ": begins as " + incarnation);
-        world.rule("R1_BEGUN");
         begunAt = world.now();
         readers.add(new Reader(world, this, world.log.heartbeats, this::readBeats));
         readers.add(new Reader(world, this, world.log.guestCommands, orders::read));
@@ -171,6 +209,12 @@ public final class Life extends Services {
                 pulse, settings.timingOfNodes(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
                 () -> machine.pool, () -> null);
         feeder = new Feeder(beating, new FedGuard());
+        if (connection != null) {
+            beating.announceTo(connection);
+        }
+        if (resumedAfter > 0) {
+            beating.resumeAfter(resumedAfter);
+        }
         if (world.namesRoles) {
             beating.nameRoles(() -> world.rolesOf(machine));
         }
@@ -213,6 +257,9 @@ public final class Life extends Services {
     private void beat() {
         if (machine.diskHangs() > 0 && world.parts.holdsBeatsBack()) {
             world.rule("R2_HELD_BACK");
+            if (connection != null && !connection.isLost()) {
+                connection.guard.pauseAsks(this);
+            }
             in(timing().beat().toNanos(), this::beat);
             return;
         }
@@ -246,7 +293,7 @@ public final class Life extends Services {
             world.invariants.lease(
                     new LeaseStep.Acknowledged(machine.name, incarnation, at, machine.clock.boot(), beat.lease()));
             beating.acknowledged(send, offset);
-            if (beat.seq() % BEATS_BETWEEN_CHECKS == FIRST_CHECK) {
+            if ((beat.seq() - resumedAfter) % BEATS_BETWEEN_CHECKS == FIRST_CHECK) {
                 reportReadiness();
             }
             if (beat.seq() >= FIRST_CHECK) {
@@ -276,6 +323,9 @@ public final class Life extends Services {
 
     /** Until when a suspension is covered by lease and watchdog, by the world's clock. */
     long coveredUntil() {
+        if (machine.guard != null && machine.guard.runsUntil() > 0) {
+            return machine.guard.runsUntil() - LOOK;
+        }
         if (!isAtWork()) {
             return world.now() + 3 * Chance.SECOND;
         }
@@ -302,7 +352,7 @@ public final class Life extends Services {
     }
 
     private void feedGuard(Beating.Feeding.Feed feeding) {
-        if (machine.guard == null) {
+        if (machine.guard == null || connection != null && connection.isLost()) {
             guardLost();
             return;
         }
@@ -338,13 +388,30 @@ public final class Life extends Services {
         feeder = new Feeder(beating, new FedGuard());
     }
 
+    /** Where the guard holds the lease, only what the guard does with it counts. */
     void usesLease(String what) {
-        world.invariants.lease(new LeaseStep.Used(machine.name, incarnation, machine.clock.boot(), what));
+        if (connection == null) {
+            world.invariants.lease(new LeaseStep.Used(machine.name, incarnation, machine.clock.boot(), what));
+        }
     }
 
-    void guardExpired() {
+    @Override
+    void pause(long nanos) {
+        super.pause(nanos);
+        standsStill(nanos);
+    }
+
+    void standsStill(long nanos) {
+        if (connection != null) {
+            world.invariants.guard(new GuardStep.ServicesPaused(machine.name, incarnation, nanos));
+        }
+    }
+
+    void guardExpired(Lapse cause) {
         in(world.chance.millis(1, 5), () -> {
-            if (world.parts.lapsesWithGuard()) {
+            if (cause == Lapse.LEASE_OVER) {
+                lapse(Lapsed.Reason.LEASE_EXPIRED, "no heartbeat was acknowledged in time, and too few guards promised");
+            } else if (world.parts.lapsesWithGuard()) {
                 lapse(Lapsed.Reason.GUARD_EXPIRED, "the guard was not fed in time");
             } else {
                 forgetArming();
@@ -368,7 +435,7 @@ public final class Life extends Services {
         readers.forEach(Reader::close);
         act(Trap.Place.BEFORE_GIVE_UP, () -> {
             if (machine.guard != null) {
-                machine.guard.giveUp(incarnation);
+                machine.guard.giveUp(incarnation, reason == Lapsed.Reason.SUSPENDED);
             }
             file(reason, detail);
             Duration lasted = Duration.ofNanos(world.now() - begunAt);
@@ -397,6 +464,9 @@ public final class Life extends Services {
         for (Logged record : records) {
             if (record.input().body() instanceof Heartbeat beat && !beat.node().equals(machine.name)) {
                 seen.read(beat, record.input().at().offset(), seenAt);
+                if (connection != null) {
+                    connection.heard(beat);
+                }
             }
         }
     }
@@ -407,10 +477,14 @@ public final class Life extends Services {
             if (fencer != null) {
                 fencer.read(event);
             }
+            if (connection != null) {
+                connection.read(event);
+            }
             switch (event) {
                 case SettingsApplied(ClusterSettings next) -> {
                     if (SettingsRule.refusalByNode(settings, next) == null) {
                         beating.offer(next.version(), next.timingOfNodes());
+                        Optional.ofNullable(connection).ifPresent(told -> told.take(next));
                     }
                 }
                 case NodeFenced fenced when fenced.ends(machine.name, incarnation) -> {
@@ -426,12 +500,22 @@ public final class Life extends Services {
         }
     }
 
+    /** Whether its guests outlive it. */
+    public boolean leavesGuestsToGuard() {
+        return connection != null;
+    }
+
     public boolean holdsLease() {
         return !stopping && beating.holdsLease();
     }
 
-    boolean mayStartGuests() {
-        return !stopping && feeder.mayStartGuests();
+    /** Of a guard that holds the lease, recovery asks only whether it is armed. */
+    GuestHost.Permit permit() {
+        if (connection == null) {
+            return new GuestHost.Permit(holdsLease(), !stopping && feeder.mayStartGuests());
+        }
+        boolean isArmed = !stopping && !connection.isLost() && connection.guard.startDenied(incarnation) == null;
+        return new GuestHost.Permit(isArmed, isArmed);
     }
 
     void lagsUntil(long time) {
@@ -469,10 +553,13 @@ public final class Life extends Services {
             in(50 * Chance.MILLI, () -> awaitStopped(deadline));
             return;
         }
-        if (machine.guard != null) {
-            machine.guard.disarm(incarnation);
+        boolean isDisarmed = machine.guard != null && machine.guard.disarm(incarnation);
+        if (connection != null && !isDisarmed && machine.guard != null) {
+            machine.guard.giveUp(incarnation, true);
         }
-        file(Lapsed.Reason.STOPPED, "asked");
+        if (connection == null || isDisarmed) {
+            file(Lapsed.Reason.STOPPED, "asked");
+        }
         Life ended = this;
         machine.stopped = true;
         vanish();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** What lies between one machine and the log, in both directions. */
+/** What lies between one machine and the log, in both directions. Most cuts keep its guard from the others too. */
 public final class Link {
 
     private final Machine machine;
@@ -16,6 +16,9 @@ public final class Link {
     private final List<Runnable> parkedAcks = new ArrayList<>();
     private boolean out = true;
     private boolean in = true;
+    private boolean guardOut = true;
+    private boolean guardIn = true;
+    private boolean isCutForGood;
 
     Link(Machine machine) {
         this.machine = machine;
@@ -30,7 +33,31 @@ public final class Link {
         return in;
     }
 
+    boolean reachesGuards() {
+        return guardOut;
+    }
+
+    boolean hearsGuards() {
+        return guardIn;
+    }
+
+    boolean isCutForGood() {
+        return isCutForGood;
+    }
+
     public void cut(boolean cutOut, boolean cutIn) {
+        guardOut &= !cutOut;
+        guardIn &= !cutIn;
+        cutFromLog(cutOut, cutIn);
+    }
+
+    void cutFromLogForGood() {
+        cutFromLog(true, true);
+        isCutForGood = true;
+    }
+
+    /** Only Kafka's ports. */
+    void cutFromLog(boolean cutOut, boolean cutIn) {
         out &= !cutOut;
         in &= !cutIn;
         world.decider.hostLost(machine);
@@ -38,6 +65,11 @@ public final class Link {
     }
 
     public void heal() {
+        guardOut = true;
+        guardIn = true;
+        if (isCutForGood) {
+            return;
+        }
         boolean wasOut = !out;
         boolean wasIn = !in;
         out = true;

@@ -19,9 +19,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** One node's machine: power, clocks, disk, links, a guard, and the services' present life. */
 public final class Machine {
 
+    /** Longer than any run. */
+    private static final long FROZEN_FOR = 86_400 * Chance.SECOND;
+
     final World world;
     public final String name;
+    /** Whether a watchdog device ends its guests. Under a guard of release 0.3 it stands for that guard, and knows no lease. */
     final boolean bareWatchdog;
+    /** Whether its guard is of release 0.3, and gives and takes no promises. */
+    boolean hasOldGuard = true;
+    final GuardPorts ports;
     public Disk disk = new Disk();
     public final Link link;
     public final Supply supply = new Supply(this);
@@ -41,6 +48,8 @@ public final class Machine {
     public Life life;
     public boolean powered;
     public boolean refused;
+    /** Its incarnation file is gone. It may resume an incarnation, but will refuse to begin another. */
+    boolean hasLostState;
     /** Lost for good: nobody switches it on, but perhaps another one in its place. */
     boolean lost;
     /** Stopped in an orderly way: only a person starts it again. */
@@ -77,6 +86,7 @@ public final class Machine {
     /** Guests of which its own check says that they cannot start here. */
     List<String> lacks = List.of();
     private long diskHangsUntil;
+    long servicesAwayUntil;
     long lateKill;
     public long agentsHangUntil;
     Trap trap;
@@ -95,6 +105,7 @@ public final class Machine {
         this.name = name;
         this.bareWatchdog = bareWatchdog;
         this.link = new Link(this);
+        this.ports = new GuardPorts(this);
         this.id = name + "-machine-1";
     }
 
@@ -194,6 +205,10 @@ public final class Machine {
     }
 
     private void startGuard() {
+        if (world.hasPromises && hasOldGuard && boots > 1 && world.chance.oneIn(2)) {
+            world.note(() -> name + ": is upgraded");
+            hasOldGuard = false;
+        }
         guard = new GuardProcess(this);
     }
 
@@ -221,7 +236,7 @@ public final class Machine {
     private void startLife(long after) {
         int boot = boots;
         world.in(after, () -> {
-            if (powered && boots == boot && life == null && !refused && !stopped) {
+            if (powered && boots == boot && life == null && !refused && !stopped && !areServicesAway()) {
                 life = new Life(this);
                 life.begin();
             }
@@ -241,6 +256,27 @@ public final class Machine {
             guard.connectionClosed(ended);
         }
         startLife(world.chance.millis(500, 3_000));
+    }
+
+    /** The services die with their broker, and cannot be started for so long. */
+    void keepServicesAway(long nanos) {
+        servicesAwayUntil = Math.max(servicesAwayUntil, world.now() + nanos);
+        crashServices();
+        world.decider.hostLost(this);
+        world.log.changed();
+        world.in(nanos, () -> {
+            world.log.changed();
+            startLife(0);
+        });
+    }
+
+    private boolean areServicesAway() {
+        return servicesAwayUntil > world.now();
+    }
+
+    /** Whether nothing that lasts keeps it from being a live node. */
+    public boolean isUp() {
+        return powered && !refused && diskHangs() == 0 && !link.isCutForGood() && !areServicesAway();
     }
 
     /** An incarnation came to its end by itself. */
@@ -283,6 +319,7 @@ public final class Machine {
         id = other;
         disk = new Disk();
         refused = false;
+        hasLostState = false;
         if (world.rack != null && world.chance.oneIn(2)) {
             world.rack.moveCables(this);
         }
@@ -294,7 +331,8 @@ public final class Machine {
     }
 
     boolean isConnected() {
-        return powered && link.carriesOut() && link.carriesIn() && suspendedUntil <= world.now() && !isFrozen();
+        return powered && link.carriesOut() && link.carriesIn() && suspendedUntil <= world.now() && !isFrozen()
+                && !areServicesAway();
     }
 
     // ---- standing still
@@ -321,6 +359,7 @@ public final class Machine {
         if (life != null) {
             world.note(() -> name + ": services are frozen");
             life.freeze();
+            life.standsStill(FROZEN_FOR);
             world.decider.hostLost(this);
             world.log.changed();
         }

@@ -71,8 +71,7 @@ record PlanStrikes(World world, Requests requests, Chance chance) {
                         new OperatorCommand.SetBalancing(null))
                 .forEach(requests::ask);
         for (Machine machine : world.machines) {
-            if (state.node(machine.name).isDisarmed()
-                    && (machine.refused || !machine.powered || machine.diskHangs() > 0)) {
+            if (state.node(machine.name).isDisarmed() && !machine.isUp()) {
                 machine.powerOff();
                 requests.ask(new OperatorCommand.ConfirmOff(machine.name));
             }

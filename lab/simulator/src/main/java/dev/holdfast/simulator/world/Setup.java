@@ -45,7 +45,7 @@ final class Setup {
         };
     }
 
-    private static Timing with(Timing timing, double rho) {
+    static Timing with(Timing timing, double rho) {
         return new Timing(
                 timing.profile(), timing.beat(), timing.lease(), timing.wd(), timing.feed(), timing.margin(), rho);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
@@ -44,21 +45,28 @@ public final class Simulation {
      * What is to be run.
      *
      * @param leftOut indices of planned faults that are not to happen
+     * @param promises whether a seed with rules 4 has guards that exchange promises. If not, all guards are of release 0.3
      */
-    public record Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing) {
+    public record Order(
+            long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing, boolean promises) {
 
         public Order {
             faults = List.copyOf(faults);
             leftOut = Set.copyOf(leftOut);
         }
 
-        /** One without power fencing. */
+        /** One with promises if one of the faults needs them. */
+        public Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing) {
+            this(seed, nodes, faults, parts, leftOut, fencing, faults.stream().anyMatch(Fault::needsPromises));
+        }
+
+        /** The same without power fencing. */
         public Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut) {
             this(seed, nodes, faults, parts, leftOut, Fencing.SILENCE);
         }
 
         public Order without(Set<Integer> indices) {
-            return new Order(seed, nodes, faults, parts, indices, fencing);
+            return new Order(seed, nodes, faults, parts, indices, fencing, promises);
         }
     }
 
@@ -81,6 +89,8 @@ public final class Simulation {
     private final List<Planned> plan;
     private final Chance setting;
     private final PowerSetup power;
+    /** Apart from the rest, so that a seed has its other faults with and without promises. */
+    private final Chance ofGuards;
 
     private Simulation(Order order, Story story) {
         this.order = order;
@@ -92,7 +102,11 @@ public final class Simulation {
         for (int i = 0; i < count; i++) {
             guests.add("guest-" + (i + 1));
         }
-        Timing timing = order.fencing() != Fencing.SILENCE && setting.oneIn(4) ? Timing.QUICK : Setup.timing(setting);
+        this.ofGuards = new Chance(~order.seed());
+        world.hasNewestRules = order.seed() % 8 >= 2;
+        world.hasPromises = order.promises() && world.hasNewestRules;
+        Timing usual = order.fencing() != Fencing.SILENCE && setting.oneIn(4) ? Timing.QUICK : Setup.timing(setting);
+        Timing timing = world.hasPromises && ofGuards.oneIn(6) ? Setup.with(Timing.RAPID, usual.rho()) : usual;
         world.settingsAre(timing);
         // Voters are an odd number: a fourth node is no voter, or one that nobody configured, whose beats count for nothing.
         int voting = order.nodes() - (order.nodes() + 1) % 2;
@@ -108,8 +122,11 @@ public final class Simulation {
             }
             world.machines.add(new Machine(world, name, bare));
         }
+        world.machines.forEach(machine -> machine.hasOldGuard = !world.hasPromises);
+        if (!timing.isRapid() && ofGuards.oneIn(5)) {
+            ofGuards.of(world.machines).hasOldGuard = true;
+        }
         world.reportsReadiness = order.seed() % 8 != 0;
-        world.hasNewestRules = order.seed() % 8 >= 2;
         world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
         world.hasLargeDisks = world.hasNewestRules && order.seed() % 3 == 0;
         world.hasPlans = (order.faults().contains(Fault.PLANNED_WORK) || order.faults().contains(Fault.DISARM)) && order.seed() % 4 >= 2;
@@ -158,7 +175,7 @@ public final class Simulation {
     /** Some kinds of faults only, so that runs differ in kind; each several times. */
     private List<Planned> plan(Chance chance, Timing timing) {
         List<Fault> kinds = new ArrayList<>(order.faults());
-        kinds.removeIf(fault -> fault.needsPowerFencing() && order.fencing() == Fencing.SILENCE);
+        kinds.removeIf(fault -> fault.needsPromises() || fault.needsPowerFencing() && order.fencing() == Fencing.SILENCE);
         int keep = kinds.size() <= 4 ? kinds.size() : 3 + chance.below(kinds.size() - 3);
         while (kinds.size() > keep) {
             kinds.remove(chance.below(kinds.size()));
@@ -178,7 +195,7 @@ public final class Simulation {
             all.add(new Planned(i, chance.of(!ofPower.isEmpty() && chance.oneIn(4) ? ofPower : kinds), at, target, chance.seed()));
         }
         all.sort(Comparator.comparingLong(Planned::atNanos));
-        return all;
+        return world.hasPromises ? new GuardStrikes(world, ofGuards).addTo(all, order.faults()) : all;
     }
 
     /** With power fencing the levels are tested first, and all planned times count from the end of that. */
@@ -254,10 +271,14 @@ public final class Simulation {
                 mayStayDead--;
             }
             boolean hangs = gone && machine.life != null && machine.diskHangs() > 0;
-            if (gone && !machine.refused && !hangs) {
+            boolean mayAsk = gone && !hangs && mayStayDead >= 0 && machine.guard != null && machine.guard.runsUntil() > 0;
+            if (gone && !machine.refused && !hangs && !mayAsk) {
                 machine.powerOff();
             }
             repair(machine, !gone);
+            if (mayAsk && !new GuardStrikes(world, ofGuards).leavesOnPromises(machine, FOR_GOOD)) {
+                machine.powerOff();
+            }
             if (hangs) {
                 machine.hangDisk(FOR_GOOD);
             }
@@ -269,7 +290,7 @@ public final class Simulation {
         }
         Timing longest = Timing.DEFAULT;
         long bound = (long) (4 * longest.silenceUntilFenced().toNanos() * (1 + 4 * world.rho())) + BACK_OFFS;
-        long deadline = world.now() + bound;
+        long deadline = world.now() + bound + (world.hasPromises ? PromiseRules.WITHOUT_SERVICES.toNanos() : 0);
         boolean goesOn = true;
         while (goesOn && world.now() < deadline) {
             // Where every machine has refused to come back nothing happens any more.
@@ -281,7 +302,7 @@ public final class Simulation {
             }
         }
         long atWork = world.machines.stream()
-                .filter(machine -> machine.life != null && machine.life.isAtWork()).count();
+                .filter(machine -> machine.life != null && machine.life.isAtWork() && !machine.link.isCutForGood()).count();
         if (2 * atWork > world.machines.size()) {
             world.invariants.settled(world.committed(), world.running());
         }
@@ -295,8 +316,7 @@ public final class Simulation {
 
     /** Whether the log knows that it is back, or gone. Until then a guest may wait for a reason that does not last. */
     private static boolean isKnown(ClusterState state, Machine machine) {
-        boolean isUp = machine.powered && !machine.refused && machine.diskHangs() <= 0;
-        return !state.isNode(machine.name) || state.node(machine.name).isLive() == isUp;
+        return !state.isNode(machine.name) || state.node(machine.name).isLive() == machine.isUp();
     }
 
     private void repair(Machine machine, boolean on) {
@@ -320,6 +340,9 @@ public final class Simulation {
         machine.lateKill = 0;
         machine.agentsHangUntil = 0;
         machine.cutPeers.clear();
+        machine.ports.repair();
+        machine.servicesAwayUntil = 0;
+        machine.thawServices();
         machine.link.heal();
         if (on) {
             machine.powerOn();

@@ -86,6 +86,12 @@ public final class SteadyCluster {
         world.decider.begin();
     }
 
+    /** Before any machine is switched on: their guards hold the lease and exchange promises. Otherwise they are of release 0.3. */
+    public void usePromises() {
+        world.hasPromises = true;
+        world.machines.forEach(machine -> machine.hasOldGuard = false);
+    }
+
     private FencingSettings install(List<String> levels, Duration powerOnAfter) {
         world.rack = new Rack();
         Map<String, List<FenceLevel>> nodes = new TreeMap<>();
@@ -237,9 +243,14 @@ public final class SteadyCluster {
 
     // ---- links and log
 
-    /** Cuts a node and the log off from each other. */
+    /** Cuts a node off from the log and the other guards. */
     public void cut(String node) {
         world.machine(node).link.cut(true, true);
+    }
+
+    /** The same while its guard still reaches the others. */
+    public void cutKafka(String node) {
+        world.machine(node).link.cutFromLog(true, true);
     }
 
     public void heal(String node) {

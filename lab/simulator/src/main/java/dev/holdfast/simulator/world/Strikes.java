@@ -73,6 +73,7 @@ final class Strikes {
             case STATE_LOST -> {
                 if (machine.life != null && standing() > world.machines.size() / 2 + 1) {
                     machine.disk.incarnation = null;
+                    machine.hasLostState = !machine.hasOldGuard;
                     crash(planned, machine);
                 }
             }
@@ -146,6 +147,8 @@ final class Strikes {
             }
             case DISK_FAILS, DISK_FILLS, VOLUME_VANISHES, COPY_ROTS, SLOW_DEATH, ROLLBACK ->
                 new DiskStrikes(world, requests, chance, () -> calm).strike(planned.fault(), machine, span);
+            case KAFKA_CUT, GUARDS_CUT, GUARDS_LOSSY, LONG_STALL, SERVICES_AWAY, SERVICES_FROZEN ->
+                new GuardStrikes(world, chance).strike(planned.fault(), machine, span);
             case PROMOTION_CUT -> machine.promotionCut = true;
             case UNASKED_REPORT -> {
                 reportOff(planned, machine);
@@ -196,7 +199,7 @@ final class Strikes {
     }
 
     private int standing() {
-        return (int) world.machines.stream().filter(machine -> !machine.refused && !machine.lost).count();
+        return (int) world.machines.stream().filter(machine -> !machine.refused && !machine.lost && !machine.hasLostState).count();
     }
 
     private void pause(Planned planned, Chance chance, Machine machine, long span) {
@@ -247,10 +250,13 @@ final class Strikes {
     /** There are no brokers here: chance says whether the other node leads the heartbeats, the orders, or nothing. */
     private void cutPair(Planned planned, Chance chance, Machine machine) {
         long lasts = chance.millis(1_000, 60_000);
-        cutPeers(planned, machine, chance.of(world.machines.stream().filter(other -> other != machine).toList()), lasts);
+        Machine other = chance.of(world.machines.stream().filter(each -> each != machine).toList());
+        cutPeers(planned, machine, other, lasts);
+        machine.ports.cutTo(other, lasts);
+        other.ports.cutTo(machine, lasts);
         electionPerhaps(chance);
         if (chance.oneIn(3)) {
-            machine.link.cut(true, true);
+            machine.link.cutFromLog(true, true);
             world.in(lasts, machine.link::heal);
         } else if (chance.oneIn(2) && machine.life != null) {
             machine.life.lagsUntil(world.now() + lasts);

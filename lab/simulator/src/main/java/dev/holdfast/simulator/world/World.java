@@ -10,6 +10,7 @@ import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
@@ -59,6 +60,8 @@ public final class World {
     /** Whether the log states the newest rules from its first settings on. */
     public boolean hasNewestRules;
 
+    /** Whether guards hold the lease and exchange promises, except those that are still of release 0.3. */
+    boolean hasPromises;
     /** Whether the disks of machines take long to read, so that a crashed one restarts from its mirror. */
     public boolean hasLargeDisks;
 
@@ -238,6 +241,9 @@ public final class World {
     void ended(Run run, Machine machine) {
         if (running.remove(run) != null && !machine.disk.volume(run.guest()).isPaused) {
             wrote(run.guest(), machine);
+            if (!machine.hasOldGuard) {
+                invariants.guard(new GuardStep.LastWrite(run, machine.clock.witness()));
+            }
         }
         note(() -> "dead: " + run);
         onlooker.ended(now(), run);

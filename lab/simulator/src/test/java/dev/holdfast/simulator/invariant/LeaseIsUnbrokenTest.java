@@ -71,6 +71,50 @@ class LeaseIsUnbrokenTest {
         assertThatCode(() -> used(20)).doesNotThrowAnyException();
     }
 
+    @Test
+    void aPromiseCountsFromTheSendingOfItsAsk() {
+        granted();
+        promised("b", 2, 8, 9);
+
+        assertThatCode(() -> renewed(17)).doesNotThrowAnyException();
+        violates("LeaseIsUnbroken", () -> renewed(18));
+    }
+
+    @Test
+    void aPromiseThatArrivesAfterItsEndDoesNotRenewIt() {
+        granted();
+        promised("b", 2, 9, 11);
+
+        violates("LeaseIsUnbroken", () -> renewed(12));
+    }
+
+    @Test
+    void ofFiveVotersThreeMustPromise() {
+        granted();
+        promised("b", 4, 8, 9);
+        promised("c", 4, 8, 9);
+
+        violates("LeaseIsUnbroken", () -> renewed(11));
+        promised("d", 4, 8, 9);
+        assertThatCode(() -> renewed(17)).doesNotThrowAnyException();
+    }
+
+    private void granted() {
+        sent(0);
+        acknowledged(0, 1);
+        renewed(10);
+    }
+
+    /** Worth 9 s beside the watchdog's 5 s. */
+    private void promised(String voter, int otherVoters, long sentSecond, long second) {
+        invariant.lease(new LeaseStep.Promised(
+                "a", FIRST, voter, otherVoters, sentSecond * SECONDS, second * SECONDS, Duration.ofSeconds(14)));
+    }
+
+    private void renewed(long untilSecond) {
+        invariant.lease(new LeaseStep.Renewed("a", FIRST, untilSecond * SECONDS, Duration.ofSeconds(5)));
+    }
+
     private void sent(long second) {
         sent(second, 10);
     }

@@ -18,15 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CampaignTest {
 
-    /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. */
+    /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. All guards are of 0.3. */
     @ParameterizedTest
     @ValueSource(longs = {1162, 1762, 5491, 8771, 9516, 13747, 13899, 14811, 18939})
     void rareCoincidencesEndWell(long seed) {
-        Told told = new Told();
+        for (Simulation.Order order : new Campaign.Plan(seed, 1, 3, Fault.assumed()).orders(seed)) {
+            Simulation.Order old = new Simulation.Order(seed, 3, order.faults(), Parts.REAL, Set.of(), order.fencing(), false);
 
-        Campaign.run(new Campaign.Plan(seed, 1, 3, Fault.assumed()), told);
-
-        assertThat(told.violations).isEmpty();
+            assertThat(Simulation.run(old, Story.untold()).violation()).isNull();
+        }
     }
 
     /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
@@ -48,7 +48,7 @@ class CampaignTest {
         assertThat(outcome.events()).isGreaterThan(1_000 * seeds);
         assertThat(outcome.coverage().rules()).containsKeys(
                 "R1_INCARNATION", "R6_SILENCE", "R7_IGNORED", "R8_POSSIBLE_RUNNERS", "R10_FREEZE", "R11_PROMOTION",
-                "COLD_START_TIMED", "OWN_FENCE", "POWER_FENCING", "POWER_OFF");
+                "COLD_START_TIMED", "OWN_FENCE", "POWER_FENCING", "POWER_OFF", "V3_ON_PROMISES", "PROMISES", "RESUMED");
     }
 
     @Tag("long")

@@ -29,7 +29,10 @@ class MutationSearchTest {
         "STRANGER_FOR_PARTNER, PlansAreKept", "MOVE_LEAVES_GROUP, PlansAreKept",
         "GROUP_STAYS_SPLIT, RulesAreRestored", "RIVALS_STAY, RulesAreRestored",
         "AFTER_LIMIT_IGNORED, WaitsAreJustified", "APART_PINS, WaitsAreJustified", "FAILED_PROMOTION_FORGOTTEN, WaitsAreJustified",
-        "RULES_SKIP_COLD_START, ColdStartInTime", "RULES_FORGET_REFUSER, RefuserIsPassedOver"
+        "RULES_SKIP_COLD_START, ColdStartInTime", "RULES_FORGET_REFUSER, RefuserIsPassedOver",
+        "PROMISE_TOO_SHORT, PromisesAreKept", "RELEASE_NOT_LATCHED, PromisesAreKept", "PROMISE_FROM_ARRIVAL, LeaseIsUnbroken",
+        "PROMISE_IGNORED, EvidenceSuffices", "CUT_WHILE_HEARD, PromisesKeepGuests", "RESTART_NOT_AWAITED, PromisesKeepGuests",
+        "GUARD_ENDS_WITH_SERVICES, PromisesKeepGuests", "PROMISED_LOSS_HIDDEN, StatedLossIsTrue"
     })
     void aMistakeAboutRulesIsSeenByTheCheckThatIsMeantForIt(Mutation mutation, String invariant) {
         assertThat(MutationSearch.run(mutation, RecordedSeeds.of(mutation), MutationSearch.MOST_SEEDS, 3).invariant()).isEqualTo(invariant);

@@ -50,6 +50,12 @@ final class RecordedSeeds {
             case RULES_FORGET_REFUSER -> 63;
             case LOG_DELETED_AT_RESTART, DAMAGE_IGNORED -> 5;
             case ROLLBACK_SKIPPED -> 59;
+            case PROMISE_TOO_SHORT, PROMISE_FROM_ARRIVAL, RELEASE_NOT_LATCHED, PROMISE_IGNORED -> 2;
+            case GUARD_ENDS_WITH_SERVICES, GUESTS_INHERITED -> 2;
+            case CUT_WHILE_HEARD, PROMISE_BEFORE_ARMING -> 3;
+            case PROMISES_FOR_EVER -> 15;
+            case RESTART_NOT_AWAITED -> 5;
+            case PROMISED_LOSS_HIDDEN -> 26;
             default -> 1;
         };
     }

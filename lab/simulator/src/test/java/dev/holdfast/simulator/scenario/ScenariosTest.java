@@ -42,6 +42,6 @@ class ScenariosTest {
                 "cut-and-healed.txt", "two-of-three-lost.txt", "cold-start.txt", "guest-crashes.txt", "switchover.txt",
                 "node-stopped.txt", "replication-behind.txt", "loss-accepted.txt", "log-stalled.txt",
                 "guard-killed.txt", "power-cut-by-bmc.txt", "power-cut-fails-silence-fences.txt",
-                "power-restored.txt");
+                "power-restored.txt", "services-killed.txt", "kafka-cut.txt");
     }
 }

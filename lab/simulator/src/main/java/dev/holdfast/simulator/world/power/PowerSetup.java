@@ -101,10 +101,7 @@ public final class PowerSetup {
 
     private boolean canDecide() {
         List<String> voters = world.settings().voters();
-        long able = voters.stream()
-                .map(world::machine)
-                .filter(machine -> machine.powered && !machine.refused && machine.diskHangs() == 0)
-                .count();
+        long able = voters.stream().map(world::machine).filter(Machine::isUp).count();
         return world.log.available() && 2 * able > voters.size();
     }
 

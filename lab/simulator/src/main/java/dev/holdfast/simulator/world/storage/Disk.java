@@ -5,6 +5,7 @@ import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.simulator.world.HeardFile;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,6 +19,7 @@ public final class Disk {
     /** The newest own beat filed. */
     public KnownBeat beat;
     public Incarnation armed;
+    public final HeardFile heard = new HeardFile();
     public final Map<String, Long> floors = new HashMap<>();
     final Map<String, ReplicaFloor> replicaFloors = new HashMap<>();
     final Map<String, Volume> volumes = new HashMap<>();

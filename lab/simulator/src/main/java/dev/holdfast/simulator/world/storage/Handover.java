@@ -171,6 +171,12 @@ final class Handover {
         boolean linkWorks = run.isThere() && !run.connection().hasFailed();
         Mirroring.handOver(run.duty(), target.node(), state.generation(), linkWorks)
                 .ifPresentOrElse(
-                        run::take, () -> task = () -> TaskResult.failed("its disks no longer reach " + target.node()));
+                        this::handOver,
+                        () -> task = () -> TaskResult.failed("its disks no longer reach " + target.node()));
+    }
+
+    private void handOver(Mirroring.Step step) {
+        run.volume().handedOverUnder = run.start.epoch();
+        run.take(step);
     }
 }

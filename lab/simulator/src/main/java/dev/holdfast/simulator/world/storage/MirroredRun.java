@@ -43,6 +43,10 @@ final class MirroredRun {
     private Order snapshot;
     private long lastSequence;
     private boolean takesSnapshots;
+    /** Whether an earlier process of the services has put a relay under the disks. */
+    private final boolean isTakenOver;
+
+    private boolean isRecovered;
     private GuestState known;
     private long readsAt;
 
@@ -53,6 +57,7 @@ final class MirroredRun {
         this.handover = new Handover(this);
         this.duty = MirrorDuty.of(new Runner(start.node(), start.incarnation(), start.epoch()), start.incoming());
         this.takesSnapshots = start.incoming() == null;
+        this.isTakenOver = volume().relayedUnder == start.epoch();
     }
 
     Volume volume() {
@@ -150,10 +155,13 @@ final class MirroredRun {
                         world.committed().guests().values(),
                         arrived.keySet(),
                         Set.of()),
-                new MirrorFacts.Machine(true, connection != null, false, connection == null),
+                new MirrorFacts.Machine(true, connection != null || isTakenOver && !isRecovered, false, isRecovered),
                 MirrorFacts.Volume.UNCHECKED,
                 connection == null ? MirrorFacts.LinkStatus.failed("unreachable") : linkStatus(),
-                new MirrorFacts.Handover(handover.role(), false, false));
+                new MirrorFacts.Handover(
+                        handover.role(),
+                        volume().handedOverUnder == start.epoch(),
+                        isTakenOver && volume().arrivedUnder == start.epoch()));
     }
 
     private MirrorFacts.LinkStatus linkStatus() {
@@ -190,7 +198,12 @@ final class MirroredRun {
             case MirrorAction.GiveUpMigration(String node, String reason) -> handover.giveUp(node, reason);
             case MirrorAction.ReportOrphan _ -> report(start.epoch(), Outcome.FAILED, "its source is gone");
             case MirrorAction.EndMachine _ -> end();
-            case MirrorAction.CheckVolume _, MirrorAction.Detach _, MirrorAction.Recover _ -> {}
+            case MirrorAction.Recover _ -> {
+                volume().isPaused &= !isThere() || life.machine.guard.guests().waits(start.guest());
+                isRecovered = true;
+                world.rule("M2_TAKEN_OVER");
+            }
+            case MirrorAction.CheckVolume _, MirrorAction.Detach _ -> {}
         }
     }
 
@@ -200,12 +213,20 @@ final class MirroredRun {
         if (target != null) {
             MirrorConnection fresh = new MirrorConnection(life, target, start, link.generation());
             connection = fresh;
+            volume().relayedUnder = start.epoch();
             volume().relay = write -> {
                 fresh.write(write, () -> acknowledge(write));
                 if (slips(Slip.WRITE_NOT_AWAITED)) {
                     acknowledge(write);
                 }
             };
+        }
+    }
+
+    /** The relay has died with the services. A machine that outlives them waits for each write. */
+    void relayDies() {
+        if (connection != null && isThere()) {
+            volume().relay = _ -> {};
         }
     }
 

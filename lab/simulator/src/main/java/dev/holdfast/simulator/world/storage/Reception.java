@@ -87,6 +87,7 @@ final class Reception {
                 task = () -> run.slips(Slip.RUNS_BESIDE_SOURCE) ? TaskResult.DONE : channel.expect(Word.RUN);
             }
             case RUN_MACHINE -> {
+                run.volume().arrivedUnder = target.epoch();
                 boolean runs = run.isThere() && life.machine.guard.guests().resume(guest);
                 // As the product does, even if the machine has ended meanwhile.
                 run.take(Mirroring.arrive(run.duty(), run.now()));

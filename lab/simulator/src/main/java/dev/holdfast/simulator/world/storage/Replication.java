@@ -75,6 +75,9 @@ public final class Replication {
     public void close() {
         receives.forEach(receive -> receive.killed = true);
         receives.clear();
+        if (life.leavesGuestsToGuard()) {
+            machines.values().forEach(MirroredRun::relayDies);
+        }
     }
 
     // ---- the owner

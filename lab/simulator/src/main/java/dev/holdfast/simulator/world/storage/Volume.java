@@ -39,6 +39,10 @@ public final class Volume {
     public long twinOf;
     /** The epoch of the last live migration that live took part in. */
     long migration;
+    /** The last runs that had a relay, that handed their machine over, and that got one. These notes outlast the services. */
+    long relayedUnder;
+    long handedOverUnder;
+    long arrivedUnder;
     /** By epoch and generation. */
     final Map<String, MirrorLog> logs = new LinkedHashMap<>();
     /** Whether a write log was added to the snapshot that live was made from. */

@@ -1,0 +1,43 @@
+package dev.holdfast.simulator.invariant;
+
+import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.Ask;
+import java.time.Duration;
+
+/** What happens to a guard that holds the lease. Times are the world's, in nanoseconds, unless a step says otherwise. */
+public sealed interface GuardStep {
+    /**
+     * A voter's guard has answered that node's ask.
+     *
+     * @param mayPromise whether it is armed, and has not been told to refuse that node
+     */
+    record Answered(
+            String node,
+            Ask ask,
+            long sentAt,
+            String voter,
+            Incarnation voterIncarnation,
+            boolean mayPromise,
+            boolean yes,
+            long at)
+            implements GuardStep {}
+
+    /** The process of the services has ended, and the guard goes on. */
+    record ServicesEnded(String node, Incarnation incarnation, long at) implements GuardStep {}
+
+    /** The services stand still for up to so long. */
+    record ServicesPaused(String node, Incarnation incarnation, long nanos) implements GuardStep {}
+
+    /** The services end the incarnation, because its machine was suspended or a person stops the node. */
+    record GivenUp(String node, Incarnation incarnation) implements GuardStep {}
+
+    /**
+     * The guard kills its guests.
+     *
+     * @param at on the clock of {@link LeaseStep}
+     */
+    record Expired(String node, Incarnation incarnation, long at, boolean hasDevice, String why) implements GuardStep {}
+
+    /** A run has ended, and wrote until its node's witness clock showed that. */
+    record LastWrite(Run run, Duration clock) implements GuardStep {}
+}

@@ -1,0 +1,11 @@
+package dev.holdfast.simulator.invariant;
+
+import dev.holdfast.core.node.Incarnation;
+
+/** One incarnation of one node. */
+record NodeLife(String node, Incarnation incarnation) {
+    @Override
+    public String toString() {
+        return node + "/" + incarnation;
+    }
+}
