@@ -29,6 +29,17 @@ class CampaignTest {
         }
     }
 
+    /** In 740, a node that ran on promises joins anew, and is lost before its guest starts again. */
+    @ParameterizedTest
+    @ValueSource(longs = {740})
+    void rareCoincidencesWithPromisesEndWell(long seed) {
+        Told told = new Told();
+
+        Campaign.run(new Campaign.Plan(seed, 1, 3, Fault.assumed()), told);
+
+        assertThat(told.violations).isEmpty();
+    }
+
     /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
     @ParameterizedTest
     @CsvSource({"119, 'planned-work,command'", "771, 'planned-work,command,power-loss,cold-start'"})

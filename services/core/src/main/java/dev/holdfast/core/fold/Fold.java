@@ -10,6 +10,7 @@ import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.RoleEvent;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.NonVoter;
@@ -18,6 +19,7 @@ import dev.holdfast.core.state.ColdStart;
 import dev.holdfast.core.state.Frozen;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.LastHeard;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.LogTimer;
@@ -97,7 +99,7 @@ public final class Fold {
         NodeState node = state.node(event.node());
         return switch (event) {
             case NodeEvent.NodeJoined joined ->
-                writersEnded(outageBegins(state, node), node).withNode(node.reborn(joined.beat(), joined.offset()));
+                writersEnded(outageBegins(state, node), node, joined.beat()).withNode(node.reborn(joined.beat(), joined.offset()));
             case NodeEvent.NodeLapsed lapsed -> {
                 Liveness next = lapsed.reason() == Lapsed.Reason.STOPPED ? Liveness.STOPPED : Liveness.LAPSED;
                 yield outageBegins(state, node).withNode(node.with(next));
@@ -126,8 +128,8 @@ public final class Fold {
         };
     }
 
-    /** Keeps the clock of the last beat of an incarnation that is succeeded, for the loss of its guests. */
-    private static ClusterState writersEnded(ClusterState state, NodeState node) {
+    /** Keeps until when an incarnation that is succeeded was heard, for the loss of its guests. */
+    private static ClusterState writersEnded(ClusterState state, NodeState node, Heartbeat successor) {
         if (node.isDisarmed() || node.liveness() == Liveness.FENCED) {
             // Rule D5: its guests may have run long after that beat. A fence has already kept what is known.
             return state;
@@ -136,7 +138,8 @@ public final class Fold {
                 && writer.node().equals(node.name())
                 && writer.incarnation().equals(node.incarnation())
                 && writer.lastSentAt() == null;
-        return edited(state, state.guests().values(), ends, edit -> edit.lastWriter = edit.lastWriter.endedAt(node.sentAt()));
+        return edited(state, state.guests().values(), ends,
+                edit -> edit.lastWriter = edit.lastWriter.endedAt(LastHeard.before(state, node, successor)));
     }
 
     private static ClusterState outageBegins(ClusterState state, NodeState node) {

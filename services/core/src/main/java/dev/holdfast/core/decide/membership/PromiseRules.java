@@ -9,6 +9,7 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.LastHeard;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -46,17 +47,7 @@ public final class PromiseRules {
 
     /** The node's clock at its last heartbeat, or at the last ask of its guard if that is later. Its guests wrote until then. */
     public static Duration lastHeardAt(ClusterState state, NodeState node) {
-        Duration last = node.sentAt();
-        for (NodeState witness : state.nodes().values()) {
-            HeardGuard guard = heardBy(witness, node.name());
-            if (guard != null
-                    && guard.clock() != null
-                    && node.incarnation().equals(guard.incarnation())
-                    && guard.clock().compareTo(last) > 0) {
-                last = guard.clock();
-            }
-        }
-        return last;
+        return LastHeard.at(state, node);
     }
 
     /** Whether a live voter withholds its word for a fence of the node. */
@@ -74,7 +65,10 @@ public final class PromiseRules {
         ClusterState state = turn.state();
         for (NodeState node : state.nodes().values()) {
             boolean silent = !node.isLive() && node.liveness() != Liveness.ABSENT;
-            if (silent && !isRefused(node) && !node.isDisarmed() && !state.settings().disarmed()) {
+            if (silent
+                    && !isRefused(node)
+                    && !node.isDisarmed()
+                    && !state.settings().disarmed()) {
                 endIfOverdue(turn, node);
             }
         }

@@ -146,6 +146,40 @@ class PromiseRulesTest {
     }
 
     @Test
+    void theTimeOnPromisesCountsWhenTheNodeRebootsBeforeItIsFenced() {
+        Duration lastBeat = cluster.node("a").sentAt();
+        cluster.crash("b");
+        passWithoutA(ofSeconds(20), "c");
+        passWithoutA(T.plusSeconds(1));
+
+        cluster.reboot("a");
+
+        assertThat(cluster.events(NodeFenced.class)).isEmpty();
+        assertThat(cluster.db().lastWriter().lastSentAt().minus(lastBeat)).isBetween(ofSeconds(19), ofSeconds(20));
+    }
+
+    @Test
+    void aNodeThatJoinsAnewAfterAStallMayHaveWrittenUntilThen() {
+        passWithoutA(ofSeconds(1), "b", "c");
+        cluster.silenceFor(Duration.ofMinutes(10));
+
+        cluster.restart("a");
+
+        assertThat(cluster.db().lastWriter().lastSentAt())
+                .isEqualTo(cluster.node("a").sentAt());
+    }
+
+    @Test
+    void thatTimeIsUnknownIfItHasRebooted() {
+        passWithoutA(ofSeconds(1), "b", "c");
+        cluster.silenceFor(Duration.ofMinutes(10));
+
+        cluster.reboot("a");
+
+        assertThat(cluster.db().lastWriter().lastSentAt()).isNull();
+    }
+
+    @Test
     void aPersonCannotConfirmANodeAsOffWhileItsGuardIsHeard() {
         passWithoutA(ofSeconds(5), "c");
         assertThat(cluster.ask("admin", new ConfirmOff("a"), null).accepted()).isFalse();
