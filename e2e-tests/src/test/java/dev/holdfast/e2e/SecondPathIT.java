@@ -87,7 +87,7 @@ class SecondPathIT {
         // Node a has the counter's address too, which is no path.
         awaitGuardsOn("10.0.2", "10.77.0");
 
-        withoutTheSwitch("the guests' network");
+        withoutTheSwitch("the guests' network", "eth0");
     }
 
     @Test
@@ -100,7 +100,6 @@ class SecondPathIT {
             Transcript.block("networks.md", words).forEach(entry -> lab.run(entry.machine(), entry.command()));
         }
         NODES.forEach(node -> await(node, "[ $(ss -Hltun src 10.99.0.0/16 | wc -l) = 4 ]"));
-        NODES.forEach(node -> lab.run(node, "iptables -A INPUT -i br0 -p udp --dport " + Ports.GUARD + " -j DROP"));
 
         // A mirror keeps its connection until that breaks.
         lab.run("a", "holdfast guest set db replication.mode=snapshots");
@@ -109,7 +108,7 @@ class SecondPathIT {
         await("a", connectedTo("10.99.0.0/16"));
         awaitWell();
 
-        assertThat(withoutTheSwitch("direct cables"))
+        assertThat(withoutTheSwitch("direct cables", "br0"))
                 .as("seconds that writes waited")
                 .isLessThan(3);
     }
@@ -118,12 +117,13 @@ class SecondPathIT {
     @Order(3)
     void replicationGoesOnWithoutItsCables() {
         double waited = database.longestWait(() -> {
-            lab.run("a", "ip link set eth2 down && ip link set eth3 down");
+            List.of("b", "c").forEach(node -> lab.run(node, "ip link set eth2 down"));
             await("a", connectedTo("10.77.0.0/24"));
+            await("a", "holdfast status | grep -q 'in sync'");
             lab.run("a", "holdfast replicate now " + CountingGuest.NAME);
         });
         System.out.printf("measured: without replication's cables, writes waited %.2f s%n", waited);
-        lab.run("a", "ip link set eth2 up && ip link set eth3 up");
+        List.of("b", "c").forEach(node -> lab.run(node, "ip link set eth2 up"));
         awaitWell();
     }
 
@@ -146,15 +146,22 @@ class SecondPathIT {
         assertThat(DoubleRunChecker.check(evidence)).isEqualTo(new DoubleRunReport(2, List.of(), 0));
     }
 
-    /** Returns the seconds that the database's writes waited. */
-    private double withoutTheSwitch(String path) {
+    /**
+     * Returns the seconds that the database's writes waited.
+     *
+     * @param closed the guards hear nothing on this interface meanwhile
+     */
+    private double withoutTheSwitch(String path, String closed) {
+        String rule = " INPUT -i " + closed + " -p udp --dport " + Ports.GUARD + " -j DROP";
         String before = guestsOn("a");
         assertThat(before).contains("qemu-system", "counter.py");
         double[] silence = {0};
         double waited = database.longestWait(() -> silence[0] = counter.longestWait(() -> {
+            NODES.forEach(node -> lab.run(node, "iptables -A" + rule));
             NODES.forEach(node -> lab.cable(node, "eth0", false));
             Waiting.pause(AWAY);
             NODES.forEach(node -> lab.cable(node, "eth0", true));
+            NODES.forEach(node -> lab.run(node, "iptables -D" + rule));
             awaitWell();
         }));
         System.out.printf(
@@ -192,7 +199,7 @@ class SecondPathIT {
     }
 
     private void awaitWell() {
-        await("a", "holdfast status | grep -q '^All is well'");
+        await("a", "holdfast status > status; grep -q '^All is well' status && grep -q 'in sync' status");
     }
 
     private void await(String node, String line) {
