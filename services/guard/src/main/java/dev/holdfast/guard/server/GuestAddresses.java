@@ -27,6 +27,8 @@ final class GuestAddresses {
     private static final Duration REMOVE_AGAIN = Duration.ofMillis(200);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
     private static final Duration HALF_A_SECOND = Duration.ofMillis(500);
+    /** An address that lasts over two minutes counts as the host's own, and so as a path between guards. */
+    private static final int MOST_SECONDS = 100;
 
     private final Interfaces interfaces = new Interfaces();
     private final AddressFile file;
@@ -201,7 +203,7 @@ final class GuestAddresses {
      * @return zero if nothing is left
      */
     static int seconds(Duration left) {
-        return left.isPositive() ? Math.max(1, Math.toIntExact(left.plus(HALF_A_SECOND).toSeconds())) : 0;
+        return left.isPositive() ? Math.clamp(left.plus(HALF_A_SECOND).toSeconds(), 1, MOST_SECONDS) : 0;
     }
 
     /** What nobody expected ends the guard, as everywhere in it; this kind of thread would keep it to itself. */
