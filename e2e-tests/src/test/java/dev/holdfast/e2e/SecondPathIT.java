@@ -110,7 +110,7 @@ class SecondPathIT {
 
         assertThat(withoutTheSwitch("direct cables", "br0"))
                 .as("seconds that writes waited")
-                .isLessThan(3);
+                .isLessThan(1);
     }
 
     @Test
