@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 class BusyGuestsIT {
     private static final int GUESTS = 12;
     private static final int LOOPS = 1 + Runtime.getRuntime().availableProcessors() / 6;
-    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("holdfast.busy.seconds", 120));
+    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("holdfast.busy.seconds", 600));
     private static final Duration BETWEEN_CHANGES = Duration.ofSeconds(12);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern ACK_BUCKET =
