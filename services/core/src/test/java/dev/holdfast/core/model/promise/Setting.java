@@ -37,7 +37,7 @@ record Setting(List<Timing> timings, List<Set<Fault>> witnesses, Set<Fault> faul
     enum Fault {
         /** Of a witness: an ask and its answer may come late, out of order, and again. */
         SLOW_DATAGRAMS,
-        /** Of any node: a heartbeat may be stuck or lost, and its acknowledgement late. Otherwise x sends one only if its timing can change. */
+        /** Of any node: a heartbeat may be stuck or lost, and its acknowledgement late. Otherwise x beats only if its timing changes. */
         SLOW_LOG,
         /** Of a witness: two of its heartbeats may be under way. */
         QUEUE,
