@@ -61,6 +61,9 @@ class GuardLeaseTest {
     void armingGivesTheLongLeaseUpEvenIfAFeedingWithItComesLate() {
         Timing disarmed = TIMING.withLease(Disarming.LEASE);
         lease = lease.beforeHeartbeat(notice(2, 1, disarmed), ZERO).fed(Disarming.LEASE, TIMING.wd(), ZERO);
+        assertThat(lease.end(1)).as("the first feeding after a change").isEqualTo(TIMING.lease());
+
+        lease = lease.fed(Disarming.LEASE, TIMING.wd(), ZERO);
         assertThat(lease.end(1)).isEqualTo(Disarming.LEASE);
 
         lease = lease.beforeHeartbeat(notice(3, 2, TIMING), ofSeconds(60))
