@@ -1,6 +1,7 @@
 package dev.holdfast.guard.supervisor;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.guard.relay.RelayStandIns;
 import dev.holdfast.guard.server.Log;
 import dev.holdfast.guard.watchdog.DeviceStop;
 import dev.holdfast.host.process.ChildWatch;
@@ -44,6 +45,7 @@ final class Supervisor {
     private final Kept node;
     private final SilentGuard questions;
     private final Optional<DeviceStop> watchdog;
+    private final RelayStandIns relays;
     private Stop stop = Stop.NOT_ASKED;
     private long stopDeadlineNanos;
     private long stopBeganNanos;
@@ -59,6 +61,7 @@ final class Supervisor {
         this.node = new Kept("node", bound.wrap(settings.node()), settings, children, log);
         this.questions = new SilentGuard(settings.runFolder(), log);
         this.watchdog = settings.watchdog().map(device -> new DeviceStop(device, log::say));
+        this.relays = new RelayStandIns(settings.runFolder(), log::say);
     }
 
     /** Begins an orderly stop; may be called from any thread. */
@@ -119,6 +122,9 @@ final class Supervisor {
                 node.startAgainWithin(BETWEEN_STARTS_WHILE_ARMED);
             }
             if (!settings.node().isEmpty()) {
+                if (!node.isUp()) {
+                    relays.takeOver();
+                }
                 startIfDue(node);
             }
         } else {

@@ -1,16 +1,13 @@
 package dev.holdfast.qemu.monitor;
 
+import dev.holdfast.host.file.SocketFile;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32;
 
@@ -101,7 +98,7 @@ public record MachineSockets(Path folder) {
         return folder.resolve("qmp4");
     }
 
-    /** Where QEMU sends a copy of each write. It exists as long as QEMU may do that. */
+    /** Where QEMU sends a copy of each write. It exists as long as QEMU may do that. Running supervisors know this path. */
     public Path relay() {
         return folder.resolve("relay");
     }
@@ -114,6 +111,11 @@ public record MachineSockets(Path folder) {
     /** Exists once this run must never go on, because its target may. */
     public Path handedOver() {
         return beside(".left");
+    }
+
+    /** Exists once this run has all the memory of its source. */
+    public Path loaded() {
+        return beside(".loaded");
     }
 
     /** Exists once the source of this run has ended. */
@@ -138,18 +140,7 @@ public record MachineSockets(Path folder) {
 
     /** Listens on one of these for QEMU, which may run as another user, whose folder this is. */
     public ServerSocketChannel listen(Path socket) throws IOException {
-        Path fresh = folder.resolve("new");
-        ServerSocketChannel listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        try {
-            Files.deleteIfExists(fresh);
-            listening.bind(UnixDomainSocketAddress.of(fresh));
-            Files.setAttribute(fresh, "unix:uid", Files.getAttribute(folder, "unix:uid"), LinkOption.NOFOLLOW_LINKS);
-            Files.move(fresh, socket, StandardCopyOption.ATOMIC_MOVE);
-            return listening;
-        } catch (IOException | RuntimeException failed) {
-            listening.close();
-            throw failed;
-        }
+        return SocketFile.listen(socket);
     }
 
     private Path beside(String suffix) {

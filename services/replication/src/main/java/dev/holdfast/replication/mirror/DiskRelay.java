@@ -1,5 +1,6 @@
 package dev.holdfast.replication.mirror;
 
+import dev.holdfast.guard.relay.RelayHandshake;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.storage.mirror.Change;
 import java.io.BufferedInputStream;
@@ -12,6 +13,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -72,7 +74,8 @@ public final class DiskRelay implements Closeable {
     private void serve(SocketChannel qemu) {
         try (qemu) {
             DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(qemu), 32 << 10));
-            Export disk = new RelayHandshake(in, qemu).choose(exports);
+            Export disk = exports.get(new RelayHandshake(in, qemu)
+                    .choose(name -> Optional.ofNullable(exports.get(name)).map(Export::bytes)));
             Change change = new Change();
             boolean goesOn = true;
             while (goesOn) {

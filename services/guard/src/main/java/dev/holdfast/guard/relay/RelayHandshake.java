@@ -1,19 +1,20 @@
-package dev.holdfast.replication.mirror;
+package dev.holdfast.guard.relay;
 
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** How QEMU and a {@link DiskRelay} agree on a disk: the fixed newstyle negotiation of NBD (its doc/proto.md). */
-record RelayHandshake(DataInputStream in, SocketChannel qemu) {
+/** How QEMU and a disk relay agree on a disk: the fixed newstyle negotiation of NBD (its doc/proto.md). */
+public record RelayHandshake(DataInputStream in, SocketChannel qemu) {
 
-    static final int SECTOR = 512;
+    public static final int SECTOR = 512;
 
     /** Our number for the one kind of block status that is offered. */
-    static final int ALLOCATION = 1;
+    public static final int ALLOCATION = 1;
 
     private static final long GREETING_MAGIC = 0x4e42444d41474943L;
     private static final long OPTION_MAGIC = 0x49484156454f5054L;
@@ -32,7 +33,12 @@ record RelayHandshake(DataInputStream in, SocketChannel qemu) {
     /** It has flags, and takes flushes and zeroes. Without FUA, QEMU flushes instead. Its driver quorum passes no discard on. */
     private static final short ABILITIES = 1 | 4 | 64;
 
-    DiskRelay.Export choose(Map<String, DiskRelay.Export> exports) throws IOException {
+    /**
+     * Returns the name of the disk that QEMU asks for.
+     *
+     * @param sizes the bytes of a disk by its name; empty if there is no such disk
+     */
+    public String choose(Function<String, Optional<Long>> sizes) throws IOException {
         qemu.write(ByteBuffer.allocate(18)
                 .putLong(GREETING_MAGIC)
                 .putLong(OPTION_MAGIC)
@@ -41,18 +47,18 @@ record RelayHandshake(DataInputStream in, SocketChannel qemu) {
         in.readInt();
         while (in.readLong() == OPTION_MAGIC) {
             int option = in.readInt();
-            DiskRelay.Export disk = exports.get(
-                    new String(in.readNBytes(Math.clamp(in.readInt(), 0, LONGEST_OPTION)), StandardCharsets.UTF_8));
+            String name = new String(in.readNBytes(Math.clamp(in.readInt(), 0, LONGEST_OPTION)), StandardCharsets.UTF_8);
+            Optional<Long> bytes = sizes.apply(name);
             if (option != EXPORT_NAME) {
                 answer(option);
-            } else if (disk == null) {
+            } else if (bytes.isEmpty()) {
                 break;
             } else {
                 qemu.write(ByteBuffer.allocate(10)
-                        .putLong(Math.ceilDiv(disk.bytes(), SECTOR) * SECTOR)
+                        .putLong(Math.ceilDiv(bytes.get(), SECTOR) * SECTOR)
                         .putShort(ABILITIES)
                         .flip());
-                return disk;
+                return name;
             }
         }
         throw new IOException("it asks for no disk of this run");
