@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -56,10 +57,10 @@ public final class ReplicationService implements AutoCloseable {
     private static final TopicPartition ORDERS = new TopicPartition(TopicCatalogue.REPLICA_COMMANDS.name(), 0);
     private static final TopicPartition STARTS = new TopicPartition(TopicCatalogue.GUEST_COMMANDS.name(), 0);
     private static final Duration POLL = Duration.ofMillis(500);
-    /** Starts of the past that are looked at for policies, and how long at most. */
+    /** Starts of the past that are looked at for policies. */
     private static final long STARTS_READ = 1_000;
 
-    private static final int MOST_POLLS = 20;
+    private static final int MOST_EMPTY_POLLS = 20;
 
     private final String node;
     private final Incarnation incarnation;
@@ -68,6 +69,7 @@ public final class ReplicationService implements AutoCloseable {
     private final ReplicaFloors floors;
     private final InFlightReceives receives = new InFlightReceives();
     private final VolumeQueues queues = new VolumeQueues();
+    private final OrderBacklog backlog = new OrderBacklog();
     private final ReportWriter<ReplicaReport> reports;
     private final GuestPolicies policies;
     private final KeptSnapshots kept;
@@ -123,7 +125,8 @@ public final class ReplicationService implements AutoCloseable {
         this.kept = new KeptSnapshots(known, clock);
         Retention retention = new Retention(driver, policies, kept);
         MirrorNode here = new MirrorNode(owner.node(), 
-                driver, () -> guard.runFolder(), peers, known, this.reports::file, report -> reports.carries(report), clock);
+                driver, () -> guard.runFolder(), peers, known, this.reports::file, report -> reports.carries(report),
+                new LogSilence(guard), clock);
         this.mirrors = new Mirrors(here);
         this.runs = new OwnedRuns(owner, here, guard, sender, mirrors, retention, placeholders);
         this.replicas = new ReceivedReplicas(owner, driver, mirrors, retention, queues, this.reports::file);
@@ -135,20 +138,21 @@ public final class ReplicationService implements AutoCloseable {
         this.loop = new ReadingLoop("replica-commands", consumer, POLL, this::read);
     }
 
-    /** How much is kept of what others run. */
-    private void learnPolicies() {
-        List<TopicPartition> starts = List.of(STARTS);
-        consumer.assign(starts);
-        long end = consumer.endOffsets(starts).get(STARTS);
-        consumer.seek(STARTS, Math.max(consumer.beginningOffsets(starts).get(STARTS), end - STARTS_READ));
-        for (int polls = 0; polls < MOST_POLLS && consumer.position(STARTS) < end; polls++) {
-            reader.poll(POLL).forEach(this::noteStart);
-        }
-    }
-
-    private void noteStart(Received received) {
-        if (received instanceof Received.Message message && message.body() instanceof StartGuest start) {
-            policies.hear(start);
+    /** Reads the orders that are there already. The starts before them say how much is kept of what others run. */
+    private void readBacklog(Map<String, Long> from) {
+        List<TopicPartition> topics = List.of(ORDERS, STARTS);
+        consumer.assign(topics);
+        Map<TopicPartition, Long> ends = consumer.endOffsets(topics);
+        long recent = Math.max(consumer.beginningOffsets(topics).get(STARTS), ends.get(STARTS) - STARTS_READ);
+        consumer.seek(ORDERS, from.get(ORDERS.topic()));
+        consumer.seek(STARTS, Math.min(from.get(STARTS.topic()), recent));
+        int emptyPolls = 0;
+        while (topics.stream().anyMatch(topic -> consumer.position(topic) < ends.get(topic))) {
+            List<Received> read = poll();
+            read.forEach(received -> take(received, backlog::add));
+            if (read.isEmpty() && ++emptyPolls > MOST_EMPTY_POLLS) {
+                return;
+            }
         }
     }
 
@@ -160,10 +164,9 @@ public final class ReplicationService implements AutoCloseable {
      * @throws IOException if the address to receive on is taken
      */
     public void begin(Map<String, Long> from) throws IOException {
-        learnPolicies();
-        consumer.assign(List.of(ORDERS, STARTS));
-        List.of(ORDERS, STARTS).forEach(topic -> consumer.seek(topic, from.get(topic.topic())));
+        readBacklog(from);
         server = ReplicaServer.start(config, driver, floors, receives, mirrors, replicas::hear);
+        backlog.takeOpen().forEach(open -> carryOut(open.order(), open.offset()));
         loop.begin();
         Thread.ofVirtual().name("found-branches").start(branches::tellAll);
     }
@@ -176,17 +179,25 @@ public final class ReplicationService implements AutoCloseable {
     private void read() {
         policies.setPeers(others.get());
         runs.followSpecifications();
-        reader.pollKept(POLL, keptOrders).forEach(this::take);
+        backlog.takeAwaited(known).forEach(now -> inTurn(now, () -> runs.replicateNow(now)));
+        poll().forEach(received -> take(received, this::carryOut));
     }
 
-    private void take(Received received) {
-        noteStart(received);
-        if (received instanceof Received.Message message && message.body() instanceof ReplicateNow now) {
-            kept.hear(now);
-        }
-        if (received instanceof Received.Message message && message.body() instanceof GuestOrder order
-                && order.node().equals(node) && order.incarnation().equals(incarnation)) {
-            carryOut(order, message.origin().offset());
+    private List<Received> poll() {
+        return reader.pollKept(POLL, keptOrders);
+    }
+
+    /** @param own takes an order for this incarnation, with its offset */
+    private void take(Received received, ObjLongConsumer<GuestOrder> own) {
+        if (received instanceof Received.Message message && message.body() instanceof GuestOrder order) {
+            switch (order) {
+                case StartGuest start -> policies.hear(start);
+                case ReplicateNow now -> kept.hear(now);
+                default -> { }
+            }
+            if (order.node().equals(node) && order.incarnation().equals(incarnation)) {
+                own.accept(order, message.origin().offset());
+            }
         }
     }
 
@@ -259,6 +270,15 @@ public final class ReplicationService implements AutoCloseable {
     public void leave() {
         try {
             mirrors.leave();
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The process ends in order while its guests run on: returns once no machine's writes depend on it. */
+    public void leaveForRestart() {
+        try {
+            mirrors.leaveForRestart();
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

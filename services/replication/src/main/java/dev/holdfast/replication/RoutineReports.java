@@ -21,6 +21,9 @@ final class RoutineReports {
             when failed.snapshot() != null -> Optional.of(List.of("failed", failed.guest(), failed.target()));
             case ReplicaReport.TransferUnderWay transfer ->
                 Optional.of(List.of("under way", transfer.guest(), transfer.target()));
+            case ReplicaReport.DiskSizes sizes -> Optional.of(List.of("sizes", sizes.guest()));
+            // It is filed again until the log shows it, and no other report takes its place.
+            case ReplicaReport.MirrorReport mirror -> Optional.of(mirror);
             // A named snapshot whose report gives way is offered again, and so reported again.
             case ReplicaReport.Replicated stored ->
                 Optional.of(new ReportWriter.Ranked(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
@@ -34,6 +35,17 @@ class RoutineReportsTest {
         assertThat(reports.map(report -> RoutineReports.subjectOf(report).orElseThrow())
                         .distinct())
                 .hasSize(3);
+    }
+
+    @Test
+    void theReportOfAMirrorWaitsOnceAndGivesWayToNoOther() {
+        Stream<ReplicaReport> reports = LongStream.of(1, 1, 1, 2, 2)
+                .mapToObj(generation -> new Mirror(1, generation, Mirror.Stage.LOST, "b", null, "gone", 0))
+                .map(mirror -> new ReplicaReport.MirrorReport("db", "a", FIRST, mirror));
+
+        assertThat(reports.map(report -> RoutineReports.subjectOf(report).orElseThrow())
+                        .distinct())
+                .hasSize(2);
     }
 
     @Test

@@ -12,5 +12,6 @@ class StallTest {
     void aMachineThatMayStandStillForLongIsGivenAsLongInATransfer() {
         assertThat(Stall.limit(Timing.CAREFUL)).isEqualTo(Duration.ofSeconds(20));
         assertThat(Stall.limit(Timing.FAST)).isEqualTo(Duration.ofSeconds(7));
+        assertThat(Stall.limit(Timing.RAPID)).as("a short lease is about the guards alone").isEqualTo(Duration.ofSeconds(5));
     }
 }

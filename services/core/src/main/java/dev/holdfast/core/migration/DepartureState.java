@@ -20,8 +20,12 @@ public sealed interface DepartureState {
     /** It takes the run's last snapshot. */
     record Snapshotting(long generation) implements DepartureState {}
 
-    /** It waits until the target has that snapshot, and the log shows the mirror in sync. */
-    record Replicating(long generation) implements DepartureState {}
+    /**
+     * It waits until the target has that snapshot, and the log shows the mirror in sync.
+     *
+     * @param sentAt when the snapshot was last on its way
+     */
+    record Replicating(long generation, Duration sentAt) implements DepartureState {}
 
     /** The target makes a live volume. */
     record Preparing(long generation) implements DepartureState {}

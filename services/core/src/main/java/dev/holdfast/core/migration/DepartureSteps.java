@@ -63,12 +63,15 @@ import java.util.Optional;
  *               it fails                                  Left          hang up
  * </pre>
  *
- * <p>It fails too if the log or the mirror gives it up, the mirror ends, or the memory does not get across. Rule L2 holds because
+ * <p>It fails too if the log or the mirror gives it up, the mirror ends or is not recorded, or the memory does not get across. Rule L2 holds because
  * no way leads from Stays to RUN, and none from Quitting to a report.
  */
 public final class DepartureSteps {
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(1);
     private static final Duration LONGEST_STALL = Duration.ofSeconds(30);
+    /** No snapshot is taken meanwhile, so the mirror's write log grows. */
+    private static final Duration RECORDED_WITHIN = Duration.ofMinutes(1);
+
     /** How often its whole memory may be sent. */
     private static final int MOST_ROUNDS = 10;
 
@@ -106,11 +109,11 @@ public final class DepartureSteps {
             case Queued _ -> task.isDone() ? step(new Linking()) : step(state, TAKE_TURN);
             case Linking _ ->
                 facts.generation() == 0 ? step(state) : step(new Snapshotting(facts.generation()), TAKE_LAST_SNAPSHOT);
-            case Replicating _ -> replicating(state, facts);
+            case Replicating replicating -> replicating(replicating, facts, now);
             case Sending sending when !task.isDone() -> sending(sending, facts, now);
             case DepartureState _ when !task.isDone() -> step(state);
             case Checking _ -> step(new Queued(), TAKE_TURN);
-            case Snapshotting _ -> step(new Replicating(state.generation()));
+            case Snapshotting _ -> step(new Replicating(state.generation(), now));
             case Preparing _ -> step(new Comparing(state.generation()), REPORT_PREPARED, COMPARE_TARGET);
             case Comparing _ -> step(new Sending(state.generation(), 0, now, now), SEND_MEMORY);
             case Sending _ -> step(new Paused(state.generation()), SETTLE);
@@ -118,13 +121,19 @@ public final class DepartureSteps {
         };
     }
 
-    private static Step replicating(DepartureState state, DepartureFacts facts) {
+    private static Step replicating(Replicating state, DepartureFacts facts, Duration now) {
         String to = facts.target().node();
         if (facts.lastSnapshot() == Delivery.FAILED) {
             return stays(state, facts, "its disks do not reach " + to + "; see 'replicas'");
         }
-        return facts.lastSnapshot() == Delivery.ARRIVED && facts.guest().isMirroredOn(to)
-                ? step(new Preparing(state.generation()), PREPARE_TARGET)
+        if (facts.lastSnapshot() != Delivery.ARRIVED) {
+            return step(new Replicating(state.generation(), now));
+        }
+        if (facts.guest().isMirroredOn(to)) {
+            return step(new Preparing(state.generation()), PREPARE_TARGET);
+        }
+        return now.minus(state.sentAt()).compareTo(RECORDED_WITHIN) > 0
+                ? stays(state, facts, "the log has not recorded its mirror on " + to)
                 : step(state);
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.core.mirror;
 
+import dev.holdfast.core.node.Runner;
+
 /** What {@link Mirroring} has the node do, in the order given. */
 public sealed interface MirrorAction {
     /** Find out whether the live volume is sound, and decide again with the answer. It comes alone, and changes no state. */
@@ -31,6 +33,9 @@ public sealed interface MirrorAction {
 
     /** Report that the live migration to this run has failed. */
     record ReportOrphan() implements MirrorAction {}
+
+    /** Tell the target of a live migration once more that it may run (rule L2). */
+    record RepeatWord(Runner target) implements MirrorAction {}
 
     /** End a machine that was handed over. */
     record EndMachine() implements MirrorAction {}

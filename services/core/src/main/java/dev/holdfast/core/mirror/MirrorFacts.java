@@ -12,7 +12,13 @@ import java.util.Set;
  * @param guest as this node has read it on the log, however old; null for not at all
  */
 public record MirrorFacts(
-        GuestState guest, Others others, Machine machine, Volume volume, LinkStatus link, Handover handover) {
+        GuestState guest,
+        Others others,
+        Here here,
+        Machine machine,
+        Volume volume,
+        LinkStatus link,
+        Handover handover) {
     /**
      * The rest of the cluster, as the log shows it.
      *
@@ -21,6 +27,17 @@ public record MirrorFacts(
      */
     public record Others(
             Collection<NodeState> nodes, Collection<GuestState> guests, Set<String> replicated, Set<String> failing) {}
+
+    /**
+     * This node's process.
+     *
+     * @param isLogSilent whether its heartbeats are not acknowledged, so that no report would be recorded either
+     * @param isRestarting whether it is about to end while its guests run on
+     */
+    public record Here(boolean isLogSilent, boolean isRestarting) {
+
+        public static final Here AT_WORK = new Here(false, false);
+    }
 
     /**
      * The run's QEMU.
@@ -55,12 +72,13 @@ public record MirrorFacts(
     }
 
     /**
-     * The run's part in a live migration. The two notes outlast the process.
+     * The run's part in a live migration. The three notes outlast the process.
      *
      * @param isHandedOver whether the run has noted that it handed its machine over
      * @param hasArrived whether it has noted that its source did
+     * @param isLoaded whether it has noted that it has all of its source's memory
      */
-    public record Handover(Role role, boolean isHandedOver, boolean hasArrived) {}
+    public record Handover(Role role, boolean isHandedOver, boolean hasArrived, boolean isLoaded) {}
 
     /** What this process does for a live migration of the run. */
     public enum Role {
@@ -72,6 +90,6 @@ public record MirrorFacts(
     }
 
     public MirrorFacts with(Volume checked) {
-        return new MirrorFacts(guest, others, machine, checked, link, handover);
+        return new MirrorFacts(guest, others, here, machine, checked, link, handover);
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.mirror;
 
 import dev.holdfast.core.node.Incarnation;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Where the mirror of one run stands on the node that runs it. {@link Mirroring} has the transitions. */
@@ -39,6 +40,13 @@ public sealed interface MirrorState {
     /** That target runs, and has said so. */
     record Arrived(Link link) implements MirrorState {}
 
+    /**
+     * A target that has the whole machine, and lost its channel before the source's word. The source may repeat that.
+     *
+     * @param sourceEndedAt when the log first showed that the source's run has ended; null before
+     */
+    record Unheard(Duration sourceEndedAt) implements MirrorState {}
+
     /** A target whose source will not be heard any more. */
     record Orphan() implements MirrorState {}
 
@@ -58,6 +66,14 @@ public sealed interface MirrorState {
     /** Whether writes may be waiting for the log. */
     default boolean awaitsLog() {
         return this instanceof Ending || this instanceof TakingOver;
+    }
+
+    /** Whether the link can be given up only by a decision (rules M2 and L4). */
+    default boolean isBound() {
+        return this instanceof InSync
+                || this instanceof Ending
+                || this instanceof Arrived
+                || this instanceof Syncing syncing && syncing.binds();
     }
 
     /** Whether a live migration may begin from here. */

@@ -15,6 +15,8 @@ import dev.holdfast.core.mirror.MirrorState.Over;
 import dev.holdfast.core.mirror.MirrorState.Starting;
 import dev.holdfast.core.mirror.MirrorState.Syncing;
 import dev.holdfast.core.mirror.MirrorState.TakingOver;
+import dev.holdfast.core.mirror.MirrorState.Unheard;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -31,8 +33,8 @@ import java.util.stream.Stream;
  * state       when                                          next        actions
  * Starting    the log shows the run, and QEMU listens       Alone       start snapshots
  *             the same, and the relay may be attached     * TakingOver  report the end
- * Alone       a node is fit for a mirror                  * Connecting  connect
- *             none is                                       Alone       report why; detach if none is wanted or disks change
+ * Alone       a node is fit, and the log answers          * Connecting  connect
+ *             none is                                       Alone       report why; detach if none is wanted now
  * Connecting  the link works                                Syncing     report
  *             it does not                                   Alone       report the end, release; that node rests
  * Syncing     no snapshot was asked for                     Syncing     take a snapshot
@@ -48,14 +50,22 @@ import java.util.stream.Stream;
  * Arriving    arrive                                        Arrived     report
  * Arrived     the log shows the run, and 1 s has passed     Syncing     start snapshots
  * Starting, Arriving: a target has lost its source          Orphan      report the failure
+ *             the same, with all its memory                 Unheard
  *             the same, after the source's word           * TakingOver  report the end
+ * Unheard     the source has repeated its word (L2)       * TakingOver  report the end
+ *             its node is lost, or 30 s after its run       Orphan      report the failure
  * Syncing, InSync: handOver (L2)                            HandedOver  release; end the machine if nobody else does
  * Starting    an earlier process has handed over            Starting    end the machine
+ * any         it has handed over, and its target is paused  the same    repeat the word, once the log has ended the run
  * any         the log has ended the run                     Over
  * </pre>
  *
  * <p>A mirror has to end when its link fails, its node stops or is no longer the right one, the log has voided it, the disks
- * change, or its first snapshot does not get there. A report that the log does not show is filed again every 10 s.
+ * change, its first snapshot does not get there, or this node's process is about to restart. A report that the log does not show is
+ * filed again every 10 s.
+ *
+ * <p>While the log is silent, no mirror is begun or reported as in sync. It could not be promoted, and yet its failure would hold
+ * the writes until the log is back.
  *
  * <p><b>A step with * is taken only while the owner's own volume is sound.</b> Otherwise the mirror may be the last good copy, and
  * a report of its end would give it up. The state stays, and writes wait if they must.
@@ -64,6 +74,9 @@ public final class Mirroring {
     private static final Duration REPORT_AGAIN = Duration.ofSeconds(10);
     /** A machine that has just migrated here serves its waiting clients before its first snapshot. */
     private static final Duration AFTER_ARRIVAL = Duration.ofSeconds(1);
+    /** How long a target waits for the word of a source that has ended. The source repeats it each second. */
+    private static final Duration WORD_WITHIN = Duration.ofSeconds(30);
+
     /** A snapshot comes early after so much, so that a failover has little to replay. */
     private static final long LONG_LOG_BYTES = 256L << 20;
 
@@ -98,9 +111,28 @@ public final class Mirroring {
     /** @param now by the node's witness clock */
     public static Step decide(MirrorDuty duty, MirrorFacts facts, Duration now) {
         if (facts.guest() == null || !facts.guest().runners().contains(duty.run())) {
-            return step(duty.wasListed() ? duty.in(new Over()) : duty);
+            return unheardTarget(duty, facts)
+                    .map(target -> step(duty.listed(), new MirrorAction.RepeatWord(target)))
+                    .orElseGet(() -> step(duty.wasListed() ? duty.in(new Over()) : duty));
         }
         return new Mirroring(duty.listed(), facts, now).next();
+    }
+
+    /** The target to which an ended run has handed over, while the log has not heard that it runs. */
+    private static Optional<Runner> unheardTarget(MirrorDuty duty, MirrorFacts facts) {
+        if (facts.guest() == null || !facts.handover().isHandedOver()) {
+            return Optional.empty();
+        }
+        return facts.guest()
+                .openMigration()
+                .filter(open -> open.source().equals(duty.run()) && open.stage() == Migration.Stage.COPYING)
+                .map(Migration::target)
+                .filter(facts.guest().runners()::contains);
+    }
+
+    /** Rule L2: whether a repeated word of that run lets this one go on. The node then notes the arrival. */
+    public static boolean awaitsWordOf(MirrorDuty duty, Runner source) {
+        return duty.state() instanceof Unheard && source.equals(duty.source());
     }
 
     /** Rule L4: the source gets each write of the target from the first on. Empty if the target is given up. */
@@ -133,7 +165,7 @@ public final class Mirroring {
             case Over _ -> stay();
             case HandedOver _ ->
                 facts.handover().role() == Role.NONE ? stay().and(new MirrorAction.EndMachine()) : stay();
-            case Starting _, Arriving _, Orphan _ -> beforeFirstReport();
+            case Starting _, Arriving _, Unheard _, Orphan _ -> beforeFirstReport();
             case MirrorState _ when !isLastWriter() -> stay();
             case Connecting(Link link) -> connecting(link);
             case MirrorState _ when isReportOverdue() -> reportAgain();
@@ -169,13 +201,38 @@ public final class Mirroring {
     }
 
     private Step withoutSource() {
-        return facts.handover().hasArrived()
-                ? takeOver()
+        if (facts.handover().hasArrived()) {
+            return takeOver();
+        }
+        Duration endedAt = sourceEndedAt();
+        boolean mayHear = facts.handover().isLoaded()
+                && guest.openMigration().isPresent()
+                && isActing(duty.source())
+                && (endedAt == null || now.minus(endedAt).compareTo(WORD_WITHIN) < 0);
+        return mayHear
+                ? stay().in(new Unheard(endedAt))
                 : stay().in(new Orphan()).and(new MirrorAction.ReportOrphan());
     }
 
+    /** Null while the source may run. */
+    private Duration sourceEndedAt() {
+        if (guest.runners().contains(duty.source())) {
+            return null;
+        }
+        return duty.state() instanceof Unheard(Duration since) && since != null ? since : now;
+    }
+
+    /** A suspect node still acts: its services may be restarting. */
+    private boolean isActing(Runner runner) {
+        return facts.others().nodes().stream()
+                .anyMatch(node -> node.name().equals(runner.node()) && node.isActing(runner.incarnation()));
+    }
+
     private Step takeOver() {
-        return ifSound(end(duty, "its node's replication service was restarted").in(new TakingOver()));
+        String why = duty.state() instanceof Unheard
+                ? "its live migration was interrupted"
+                : "its node's replication service was restarted";
+        return ifSound(end(duty, why).in(new TakingOver()));
     }
 
     private Step takingOver() {
@@ -193,9 +250,11 @@ public final class Mirroring {
                 || role != Role.NEEDS_MIRROR && guest.openMigration().isPresent()) {
             return stay();
         }
-        boolean stepsAside = !isWanted() || facts.machine().disksChange();
-        Optional<NodeState> target =
-                stepsAside ? Optional.empty() : duty.targets().next(guest, facts.others(), now);
+        boolean stepsAside =
+                !isWanted() || facts.machine().disksChange() || facts.here().isRestarting();
+        Optional<NodeState> target = stepsAside || facts.here().isLogSilent()
+                ? Optional.empty()
+                : duty.targets().next(guest, facts.others(), now);
         if (target.isPresent()) {
             Link link = new Link(target.get().name(), target.get().incarnation(), duty.nextGeneration(now));
             return ifSound(step(duty.in(new Connecting(link)), new MirrorAction.Connect(link, true)));
@@ -231,7 +290,7 @@ public final class Mirroring {
         if (end.isPresent()) {
             return binds ? ifSound(end.get().in(new Ending())) : endUnbound(end.get());
         }
-        if (status.base() != null) {
+        if (status.base() != null && !facts.here().isLogSilent()) {
             Mirror inSync = new Mirror(
                     duty.run().epoch(), link.generation(), Mirror.Stage.IN_SYNC, link.node(), status.base(), null, 0);
             return ifSound(report(duty.in(new InSync(link)), inSync, now));
@@ -261,6 +320,9 @@ public final class Mirroring {
         }
         if (facts.machine().disksChange()) {
             return Optional.of(end(duty, "its disks change"));
+        }
+        if (facts.here().isRestarting()) {
+            return Optional.of(end(duty, "the services of " + duty.run().node() + " restart"));
         }
         if (duty.targets().shouldLeave(link.node(), guest, facts.others(), now)) {
             boolean isDisarmed = facts.others().nodes().stream().anyMatch(NodeState::isDisarmed);

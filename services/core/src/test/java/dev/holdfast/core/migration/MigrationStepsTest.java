@@ -17,8 +17,10 @@ import static dev.holdfast.core.migration.DepartureAction.TAKE_LAST_SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.mirror.Delivery;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorOwner;
 import dev.holdfast.core.node.Runner;
 import java.util.ArrayList;
@@ -106,6 +108,28 @@ class MigrationStepsTest {
 
         snapshot = Delivery.FAILED;
         assertThat(depart(TaskResult.DONE)).contains(REPORT_FAILURE);
+    }
+
+    @Test
+    void itGoesWithoutSnapshotsForAMinuteAtMostWhileTheLogRecordsNoMirror() {
+        departUntil(DepartureState.Replicating.class);
+        owner.cluster.report(new ReplicaReport.MirrorReport(
+                "db",
+                "a",
+                owner.duty.run().incarnation(),
+                new Mirror(
+                        owner.duty.run().epoch(), ++generation, Mirror.Stage.SYNCING, target.node(), null, null, 0)));
+        source = new DepartureState.Replicating(generation, owner.now);
+        snapshot = Delivery.SENDING;
+        owner.pass(600);
+        assertThat(depart(TaskResult.DONE)).isEmpty();
+        snapshot = Delivery.ARRIVED;
+        owner.pass(60);
+        assertThat(depart(TaskResult.DONE)).isEmpty();
+
+        owner.pass(1);
+
+        assertThat(depart(TaskResult.DONE)).contains(REPORT_FAILURE, RESUME_SNAPSHOTS);
     }
 
     @Test

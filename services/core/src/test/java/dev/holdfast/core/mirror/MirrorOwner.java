@@ -32,10 +32,11 @@ public final class MirrorOwner {
     public MirrorDuty duty;
     public Duration now = Duration.ofSeconds(100);
     public Set<String> replicated = Set.of("b", "c");
+    public MirrorFacts.Here here = MirrorFacts.Here.AT_WORK;
     public Machine machine = new Machine(true, false, false, false);
     public Volume volume = Volume.SOUND;
     public LinkStatus link = FRESH;
-    public Handover handover = new Handover(Role.NONE, false, false);
+    public Handover handover = new Handover(Role.NONE, false, false, false);
     /** Whether its reports get to the log. */
     public boolean isHeard = true;
 
@@ -92,6 +93,7 @@ public final class MirrorOwner {
                         cluster.state().guests().values(),
                         replicated,
                         Set.of()),
+                here,
                 machine,
                 Volume.UNCHECKED,
                 link,
@@ -130,7 +132,7 @@ public final class MirrorOwner {
         cluster.report(new ReplicaReport.MigrationReport(
                 "db", "a", duty.run().incarnation(), target.epoch(), Outcome.PREPARED, null));
         MirrorOwner other = new MirrorOwner(cluster, target, duty.run());
-        other.handover = new Handover(Role.ARRIVING, false, false);
+        other.handover = new Handover(Role.ARRIVING, false, false, false);
         return other;
     }
 }

@@ -29,6 +29,7 @@ class MirroringTest {
         LINK_FAILS(owner -> owner.link = LinkStatus.failed("no answer")),
         NODE_STOPS(owner -> owner.link = new LinkStatus(null, true, null, 0, Delivery.ARRIVED)),
         DISKS_CHANGE(owner -> owner.machine = new Machine(true, true, true, false)),
+        SERVICES_RESTART(owner -> owner.here = new MirrorFacts.Here(false, true)),
         NODE_UNFIT(owner ->
                 owner.cluster.ask(new OperatorCommand.ShutdownNode(owner.node(), ShutdownPolicy.MIGRATE, false)));
 
@@ -76,6 +77,47 @@ class MirroringTest {
         owner.isHeard = true;
         owner.pass(11);
         assertThat(owner.look(2)).containsExactly(new MirrorAction.Report(owner.duty.said()), RELEASE);
+    }
+
+    @Test
+    void aSilentLogLeavesAMirrorInSyncAloneAndItsWriteLogShort() {
+        MirrorOwner owner = MirrorOwner.inSync();
+        owner.here = new MirrorFacts.Here(true, false);
+        owner.isHeard = false;
+        owner.pass(600);
+        assertThat(owner.look(3)).isEmpty();
+
+        owner.link = new LinkStatus(null, false, owner.link.base(), 257L << 20, Delivery.ARRIVED);
+
+        assertThat(owner.look()).containsExactly(new MirrorAction.TakeSnapshot(owner.node()));
+    }
+
+    @Test
+    void whileTheLogIsSilentNoNewMirrorComesToBindItsOwner() {
+        MirrorOwner owner = MirrorOwner.started();
+        owner.here = new MirrorFacts.Here(true, false);
+        assertThat(owner.look(4)).noneMatch(MirrorAction.Connect.class::isInstance);
+        owner.here = MirrorFacts.Here.AT_WORK;
+        owner.look(3);
+        owner.link = new LinkStatus(null, false, owner.cluster.db().replicas().get(owner.node()), 0, Delivery.ARRIVED);
+
+        owner.here = new MirrorFacts.Here(true, false);
+        assertThat(owner.look(3)).isEmpty();
+        assertThat(owner.duty.state().isBound()).isFalse();
+
+        owner.here = MirrorFacts.Here.AT_WORK;
+        owner.look();
+        assertThat(owner.cluster.db().completeMirror()).isPresent();
+    }
+
+    @Test
+    void beforeAnOrderlyRestartTheRelayIsTakenOutOnceTheLogShowsTheEnd() {
+        MirrorOwner owner = MirrorOwner.inSync();
+        owner.machine = new Machine(true, true, false, false);
+        Trouble.SERVICES_RESTART.strike.accept(owner);
+
+        assertThat(owner.look(3)).endsWith(RELEASE, new MirrorAction.Detach());
+        assertThat(owner.cluster.db().mirror().reason()).isEqualTo("the services of a restart");
     }
 
     @Test
@@ -249,7 +291,7 @@ class MirroringTest {
         target.take(Mirroring.awaitArrival(target.duty, target.now).orElseThrow());
         assertThat(target.look(2)).isEmpty();
         target.take(Mirroring.arrive(target.duty, target.now));
-        target.handover = new Handover(Role.NONE, false, true);
+        target.handover = new Handover(Role.NONE, false, true, false);
         assertThat(target.cluster.db().migration().stage()).isEqualTo(Migration.Stage.SWITCHED);
         assertThat(target.look()).as("its clients come first").isEmpty();
         target.pass(1);
@@ -267,7 +309,7 @@ class MirroringTest {
     void aTargetWithoutItsSourceSaysSoOnceAndNeverArrives() {
         MirrorOwner source = MirrorOwner.inSync();
         MirrorOwner target = source.prepare(source.migrate());
-        target.handover = new Handover(Role.NONE, false, false);
+        target.handover = new Handover(Role.NONE, false, false, false);
 
         assertThat(target.look(3)).containsExactly(new MirrorAction.ReportOrphan());
         assertThat(Mirroring.awaitArrival(target.duty, target.now)).isEmpty();
@@ -278,14 +320,78 @@ class MirroringTest {
         MirrorOwner before = MirrorOwner.inSync();
         MirrorOwner target = before.prepare(before.migrate());
         MirrorOwner source = new MirrorOwner(before.cluster, before.duty.run(), null);
-        source.handover = new Handover(Role.NONE, true, false);
+        source.handover = new Handover(Role.NONE, true, false, false);
         assertThat(source.look()).containsExactly(new MirrorAction.EndMachine());
 
-        target.handover = new Handover(Role.ARRIVING, true, true);
+        target.handover = new Handover(Role.ARRIVING, true, true, false);
         assertThat(target.look()).as("notes of an earlier run").isEmpty();
-        target.handover = new Handover(Role.NONE, false, true);
+        target.handover = new Handover(Role.NONE, false, true, false);
         assertThat(target.look(2)).contains(new MirrorAction.Recover());
         assertThat(target.cluster.db().lastWriter().epoch())
                 .isEqualTo(target.duty.run().epoch());
+    }
+
+    @Test
+    void aLostLastWordIsRepeatedOnceTheSourceHasEndedAndTheMachineRunsOn() {
+        MirrorOwner source = MirrorOwner.inSync();
+        MirrorOwner target = unheard(source);
+        source.handover = new Handover(Role.NONE, true, false, false);
+        source.duty = MirrorDuty.of(source.duty.run(), null);
+        assertThat(source.look(2)).containsOnly(new MirrorAction.EndMachine());
+        target.pass(600);
+        assertThat(target.look(2)).isEmpty();
+
+        end(source);
+        assertThat(source.look()).containsExactly(new MirrorAction.RepeatWord(target.duty.run()));
+        assertThat(target.look(2)).isEmpty();
+        assertThat(Mirroring.awaitsWordOf(target.duty, source.duty.run())).isTrue();
+        assertThat(Mirroring.awaitsWordOf(target.duty, target.duty.run())).isFalse();
+        target.handover = new Handover(Role.NONE, false, true, true);
+
+        assertThat(target.look(2)).contains(new MirrorAction.Recover());
+        assertThat(target.cluster.db().runners()).containsExactly(target.duty.run());
+        assertThat(target.cluster.db().migration().stage()).isEqualTo(Migration.Stage.ENDED);
+        assertThat(target.cluster.db().migration().failure()).isNull();
+        assertThat(source.look()).isEmpty();
+        assertThat(source.duty.state()).isEqualTo(new MirrorState.Over());
+    }
+
+    @Test
+    void aSourceThatEndedWithoutHandingOverSaysNothingAndItsTargetGivesUp() {
+        MirrorOwner source = MirrorOwner.inSync();
+        MirrorOwner target = unheard(source);
+        end(source);
+        assertThat(source.look(2)).isEmpty();
+        target.look();
+        target.pass(29);
+        assertThat(target.look()).isEmpty();
+
+        target.pass(1);
+
+        assertThat(target.look(2)).containsExactly(new MirrorAction.ReportOrphan());
+        assertThat(Mirroring.awaitsWordOf(target.duty, source.duty.run())).isFalse();
+    }
+
+    @Test
+    void aTargetDoesNotWaitForTheWordOfAFencedNode() {
+        MirrorOwner target = unheard(MirrorOwner.inSync());
+
+        target.cluster.crashUntilFenced("a");
+
+        assertThat(target.look(2)).containsExactly(new MirrorAction.ReportOrphan());
+    }
+
+    /** Its target has all the memory, and has lost the channel. */
+    private static MirrorOwner unheard(MirrorOwner source) {
+        MirrorOwner target = source.prepare(source.migrate());
+        target.handover = new Handover(Role.NONE, false, false, true);
+        assertThat(target.look(2)).isEmpty();
+        return target;
+    }
+
+    private static void end(MirrorOwner source) {
+        Runner run = source.duty.run();
+        source.cluster.report(new GuestReport.GuestStopped(
+                "db", run.epoch(), run.node(), run.incarnation(), Duration.ZERO, false, "ended"));
     }
 }

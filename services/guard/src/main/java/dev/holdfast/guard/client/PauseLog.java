@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * When Holdfast itself kept one run of a guest from answering: by a hook, a freeze, a pause or a copy. Replication
+ * When Holdfast itself kept one run of a guest from answering: by a hook, a freeze, a pause, a copy or a mirror. Replication
  * writes it, and the probe reads it after a failure. They may be two processes, so it is a file: a ring of spans on
  * {@link System#nanoTime}, which on Linux is one clock for all processes.
  */
@@ -22,6 +22,9 @@ public final class PauseLog {
 
     /** Three pauses a second, for longer than the longest probe. */
     private static final int SLOTS = 256;
+
+    /** Behind the ring are the two slots of {@link WritePause}. */
+    static final int FIRST_FREE_SLOT = SLOTS;
 
     /** Epoch, beginning and end. */
     private static final int SLOT_BYTES = 3 * Long.BYTES;
@@ -67,9 +70,9 @@ public final class PauseLog {
         return Duration.ofNanos(paused);
     }
 
-    private record Span(long from, long until) {}
+    record Span(long from, long until) {}
 
-    private List<Span> spans() {
+    List<Span> spans() {
         ByteBuffer slots;
         try {
             slots = ByteBuffer.wrap(Files.readAllBytes(file));
@@ -89,7 +92,7 @@ public final class PauseLog {
     }
 
     /** Not through a channel: an interrupted thread has to end its pause, too. */
-    private void write(int slot, Span span) {
+    void write(int slot, Span span) {
         file.getParent().toFile().mkdir();
         try (RandomAccessFile ring = new RandomAccessFile(file.toFile(), "rw")) {
             ring.seek((long) slot * SLOT_BYTES);

@@ -47,7 +47,8 @@ public record RelayHandshake(DataInputStream in, SocketChannel qemu) {
         in.readInt();
         while (in.readLong() == OPTION_MAGIC) {
             int option = in.readInt();
-            String name = new String(in.readNBytes(Math.clamp(in.readInt(), 0, LONGEST_OPTION)), StandardCharsets.UTF_8);
+            String name =
+                    new String(in.readNBytes(Math.clamp(in.readInt(), 0, LONGEST_OPTION)), StandardCharsets.UTF_8);
             Optional<Long> bytes = sizes.apply(name);
             if (option != EXPORT_NAME) {
                 answer(option);

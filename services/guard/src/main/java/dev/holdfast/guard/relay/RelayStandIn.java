@@ -53,7 +53,8 @@ final class RelayStandIn implements Closeable {
     /** Null if it is gone. */
     private static Object identityOf(Path socket) {
         try {
-            return Files.readAttributes(socket, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).fileKey();
+            return Files.readAttributes(socket, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .fileKey();
         } catch (IOException gone) {
             return null;
         }
@@ -82,7 +83,8 @@ final class RelayStandIn implements Closeable {
                 LockSupport.parkNanos(LOOK.toNanos());
             }
             qemu.configureBlocking(true);
-            new RelayHandshake(new DataInputStream(Channels.newInputStream(qemu)), qemu).choose(_ -> Optional.of(ANY_SIZE));
+            new RelayHandshake(new DataInputStream(Channels.newInputStream(qemu)), qemu)
+                    .choose(_ -> Optional.of(ANY_SIZE));
         } catch (IOException ended) {
             // The machine has ended.
         } finally {

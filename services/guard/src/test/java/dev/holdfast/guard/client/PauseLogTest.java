@@ -57,6 +57,29 @@ class PauseLogTest {
         assertThat(run.resolve("pauses/db")).hasSize(6144);
     }
 
+    @Test
+    void writesThatPassAreAPauseOnlyOnceTheirProcessSaysNothingMore() {
+        long before = System.nanoTime();
+        new WritePause(log(1)).putOff();
+        long later = System.nanoTime() + Duration.ofHours(1).toNanos();
+
+        assertThat(log(1).between(0, before + Duration.ofSeconds(2).toNanos())).isZero();
+        assertThat(log(1).between(later, later + 1000)).isEqualTo(Duration.ofNanos(1000));
+    }
+
+    @Test
+    void theNextProcessEndsTheWaitOfWritesAndKeepsItsLength() {
+        new WritePause(log(1)).begin();
+        long waiting = System.nanoTime();
+        long stillWaiting = System.nanoTime();
+        log(1).begin().end();
+
+        new WritePause(log(1)).end();
+
+        assertThat(log(1).between(waiting, stillWaiting)).isEqualTo(Duration.ofNanos(stillWaiting - waiting));
+        assertThat(log(1).between(System.nanoTime(), Long.MAX_VALUE)).isZero();
+    }
+
     private PauseLog log(long epoch) {
         return new PauseLog(run, "db", epoch);
     }

@@ -21,7 +21,8 @@ public final class SocketFile {
         try {
             Files.deleteIfExists(fresh);
             listening.bind(UnixDomainSocketAddress.of(fresh));
-            Files.setAttribute(fresh, "unix:uid", Files.getAttribute(socket.getParent(), "unix:uid"), LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(
+                    fresh, "unix:uid", Files.getAttribute(socket.getParent(), "unix:uid"), LinkOption.NOFOLLOW_LINKS);
             Files.move(fresh, socket, StandardCopyOption.ATOMIC_MOVE);
             return listening;
         } catch (IOException | RuntimeException failed) {

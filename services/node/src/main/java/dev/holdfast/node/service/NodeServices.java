@@ -146,23 +146,23 @@ public final class NodeServices implements NodeService {
     /** With heartbeat the guests end, in order: recovery is told so, and still works then. */
     @Override
     public void close() {
-        close(NodeServices::stop);
+        close(Volumes::leave, NodeServices::stop);
     }
 
     /** The guard keeps the incarnation when heartbeat's connection ends. */
     @Override
     public void closeKeepingGuests() {
-        close(Agent::close);
+        close(Volumes::leaveForRestart, Agent::close);
     }
 
-    private void close(Consumer<Agent> endOfHeartbeats) {
+    private void close(Consumer<Volumes> endOfMirrors, Consumer<Agent> endOfHeartbeats) {
         if (context == null) {
             return;
         }
         context.getBean(IdsFirst.class).close();
         if (services.has(ServiceName.REPLICATION)) {
             // While this node still helps to record it.
-            context.getBean(Volumes.class).leave();
+            endOfMirrors.accept(context.getBean(Volumes.class));
         }
         roles.forEach(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);

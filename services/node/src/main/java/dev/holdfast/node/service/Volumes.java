@@ -138,6 +138,11 @@ public final class Volumes implements Follower.Service {
         Optional.ofNullable(present).ifPresent(running -> running.service().leave());
     }
 
+    /** See {@link ReplicationService#leaveForRestart}. */
+    void leaveForRestart() {
+        Optional.ofNullable(present).ifPresent(running -> running.service().leaveForRestart());
+    }
+
     @PreDestroy
     void close() {
         network.close();

@@ -62,7 +62,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         disks.prepare(machine);
         UefiFiles firmware = UefiFiles.of(machine, live);
         renew(sockets.folder());
-        for (Path note : List.of(sockets.addedDisks(), sockets.handedOver(), sockets.arrived())) {
+        for (Path note : List.of(sockets.addedDisks(), sockets.handedOver(), sockets.loaded(), sockets.arrived())) {
             Files.deleteIfExists(note);
         }
         Map<Integer, Tap> taps = taps(spec, machineId, account);

@@ -126,6 +126,7 @@ final class Arrival implements Runnable {
             case MIRROR_TO_SOURCE -> mirror.awaitArrival();
             case LOAD_MEMORY -> load(mirror.machine());
             case AWAIT_WORD -> {
+                Files.createFile(mirror.machine().sockets().loaded());
                 channel.say(MigrationChannel.Word.LOADED, "");
                 channel.expect(MigrationChannel.Word.RUN);
             }

@@ -332,11 +332,32 @@ final class Departure {
     }
 
     /** Ends a machine that was handed over, when whoever did that is gone. */
-    static void finishFor(LocalMachine machine) {
-        try (MonitorDialog qemu = machine.monitor()) {
-            quit(qemu);
+    static void finishFor(LocalMachine machine, RelayedDisks disks) {
+        try {
+            // QEMU flushes its disks before it ends. The machine itself writes no more.
+            disks.listen();
+            try (MonitorDialog qemu = machine.monitor()) {
+                quit(qemu);
+            }
         } catch (IOException ended) {
             LOG.debug("QEMU has ended: {}", ended.toString());
+        }
+    }
+
+    /** Says RUN once more, for a machine that was handed over and has ended. */
+    static void repeatWord(MirrorNode node, LocalMachine machine, Runner target) {
+        try {
+            node.peers()
+                    .open(
+                            machine.start(),
+                            target.node(),
+                            target.incarnation(),
+                            "",
+                            Tunnel.Kind.HANDOVER,
+                            target.epoch())
+                    .close();
+        } catch (IOException unheard) {
+            LOG.debug("{} has not heard of the handover: {}", target.node(), unheard.toString());
         }
     }
 

@@ -11,8 +11,11 @@ import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.mirror.MirrorFacts;
 import dev.holdfast.core.mirror.MirrorState;
 import dev.holdfast.core.mirror.Mirroring;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.guard.client.PauseLog;
+import dev.holdfast.guard.client.WritePause;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
@@ -31,16 +34,19 @@ final class MachineMirror {
     private static final Logger LOG = LoggerFactory.getLogger(MachineMirror.class);
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration QUICK_LOOK = Duration.ofMillis(10);
+    private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final MirrorNode node;
     private final Mirrors mirrors;
     private final LocalMachine machine;
     private final RunSnapshots snapshots;
     private final RelayedDisks disks;
+    private final WritePause writePause;
     private final Thread thread;
     private volatile MirrorDuty duty;
     private volatile Departure departure;
     private volatile boolean closed;
+    private volatile boolean isDamaged;
     /** Why the last link could not be made. */
     private String refusal;
 
@@ -54,6 +60,8 @@ final class MachineMirror {
         this.machine = machine;
         this.snapshots = snapshots;
         this.disks = new RelayedDisks(machine);
+        this.writePause = new WritePause(new PauseLog(
+                node.runFolder().get(), machine.start().guest(), machine.start().epoch()));
         this.duty = MirrorDuty.of(machine.runner(), machine.start().incoming());
         snapshots.listen(this::beforeSnapshot);
         this.thread = Thread.ofPlatform()
@@ -66,7 +74,11 @@ final class MachineMirror {
         return machine;
     }
 
+    /** A snapshot behind a waiting write would stop the whole machine, because QEMU does nothing else while it drains. */
     private void beforeSnapshot(long sequence) throws IOException {
+        while (!closed && writesWait()) {
+            LockSupport.parkNanos(LOOK.toNanos());
+        }
         MirrorLink link = disks.link();
         if (link != null) {
             link.cut(sequence);
@@ -74,9 +86,33 @@ final class MachineMirror {
         }
     }
 
+    /** A wait for a damaged volume does not count: only a restart from the mirror ends that. */
+    private boolean writesWait() {
+        return !isDamaged && disks.holdWrites();
+    }
+
+    /** Tells the probe. Not in the mirror's own thread, which may be waiting for a QEMU that hangs. */
+    void notePause() {
+        if (closed) {
+            return;
+        }
+        if (writesWait()) {
+            writePause.begin();
+        } else if (disks.isServing() && !isDamaged) {
+            writePause.putOff();
+        } else {
+            writePause.end();
+        }
+    }
+
+    /** Whether the machine's writes would wait if this process ended. */
+    boolean isRelaying() {
+        return disks.isServing();
+    }
+
     private void run() {
         while (!closed) {
-            Duration pause = Duration.ofSeconds(1);
+            Duration pause = AGAIN;
             try {
                 pause = look();
             } catch (IOException | RuntimeException failed) {
@@ -108,6 +144,7 @@ final class MachineMirror {
                         ? Mirroring.decide(
                                 duty, facts.with(checkVolume()), node.clock().get())
                         : step);
+        isDamaged = damage != null || guest != null && guest.isDamagedOn(node.name());
         if (duty.state() instanceof MirrorState.Over) {
             close();
         }
@@ -115,7 +152,10 @@ final class MachineMirror {
             LOG.debug("the mirror of {}: {}", machine.start().guest(), duty.state());
             return Duration.ZERO;
         }
-        return duty.state().awaitsLog() && damage == null ? QUICK_LOOK : LOOK;
+        if (step.actions().stream().anyMatch(MirrorAction.RepeatWord.class::isInstance)) {
+            return AGAIN;
+        }
+        return duty.state().awaitsLog() && damage == null && !facts.here().isLogSilent() ? QUICK_LOOK : LOOK;
     }
 
     /** Asks QEMU nothing, since writes may be waiting (rule M9). */
@@ -127,6 +167,7 @@ final class MachineMirror {
         return new MirrorFacts(
                 guest,
                 others(),
+                new MirrorFacts.Here(node.isLogSilent().getAsBoolean(), mirrors.isRestarting()),
                 new MirrorFacts.Machine(
                         canMirror, disks.mayBeAttached(), guest != null && disksChange(guest), isRecovered),
                 damage != null || link != null && link.holdsFlushes() ? checkVolume() : MirrorFacts.Volume.UNCHECKED,
@@ -134,7 +175,9 @@ final class MachineMirror {
                 new MirrorFacts.Handover(
                         role(),
                         Files.exists(machine.sockets().handedOver()),
-                        Files.exists(machine.sockets().arrived())));
+                        Files.exists(machine.sockets().arrived()),
+                        machine.start().incoming() != null
+                                && Files.exists(machine.sockets().loaded())));
     }
 
     private MirrorFacts.Others others() {
@@ -234,7 +277,8 @@ final class MachineMirror {
             }
             case MirrorAction.ReportOrphan _ ->
                 node.report(machine.start(), machine.start().epoch(), Outcome.FAILED, "its source is gone");
-            case MirrorAction.EndMachine _ -> Departure.finishFor(machine);
+            case MirrorAction.RepeatWord(Runner target) -> Departure.repeatWord(node, machine, target);
+            case MirrorAction.EndMachine _ -> Departure.finishFor(machine, disks);
         }
     }
 
@@ -245,7 +289,10 @@ final class MachineMirror {
             disks.attach();
             Tunnel tunnel = node.peers()
                     .open(machine.start(), to.node(), to.incarnation(), "", Tunnel.Kind.MIRROR, to.generation());
-            disks.sendTo(new MirrorLink(tunnel, () -> LockSupport.unpark(thread)));
+            disks.sendTo(new MirrorLink(
+                    tunnel,
+                    () -> LockSupport.unpark(thread),
+                    () -> duty.state().isBound() && node.isLogSilent().getAsBoolean()));
             if (order.withFirmware()) {
                 includeFirmware();
             }
@@ -279,6 +326,17 @@ final class MachineMirror {
     /** See {@link Mirroring#arrive}. */
     synchronized void arrive() throws IOException {
         take(Mirroring.arrive(duty, node.clock().get()));
+    }
+
+    /** See {@link Mirroring#awaitsWordOf}. */
+    synchronized void hearWord(Runner source) throws IOException {
+        if (Mirroring.awaitsWordOf(duty, source)
+                && Files.notExists(machine.sockets().arrived())
+                && machine.isThere().getAsBoolean()) {
+            mirrors.takeOverTwin(machine.volume());
+            Files.createFile(machine.sockets().arrived());
+            LockSupport.unpark(thread);
+        }
     }
 
     /** See {@link Mirroring#handOver}. */

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The owner's end of one generation of a mirror. A change counts as written when the other node has confirmed it. Once the link
@@ -31,6 +32,7 @@ public final class MirrorLink {
 
     private final Tunnel tunnel;
     private final Runnable news;
+    private final BooleanSupplier isPatient;
     private final Queue<Unconfirmed> unconfirmed = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, BitSet> written = new HashMap<>();
@@ -51,8 +53,13 @@ public final class MirrorLink {
     private volatile long lastCut;
     private volatile long bytesSinceCut;
 
-    /** @param news runs when it has failed, begins to hold flushes, or the other node wants to leave */
-    public MirrorLink(Tunnel tunnel, Runnable news) {
+    /**
+     * @param news runs when it has failed, begins to hold flushes, or the other node wants to leave
+     * @param isPatient whether giving up would release no write now; then no silence ends it
+     */
+    public MirrorLink(Tunnel tunnel, Runnable news, BooleanSupplier isPatient) {
+        this.isPatient = isPatient;
+        tunnel.waitWhile(isPatient);
         this.tunnel = tunnel;
         this.news = news;
         Thread.ofPlatform().daemon().name("mirror-answers").start(this::hear);
@@ -205,13 +212,22 @@ public final class MirrorLink {
         }
     }
 
-    /** Why it has failed; empty while it works. Asking ends one that is too slow, and never waits. */
+    /** Why it has failed; empty while it works. Asking ends one that is too slow, and waits for no write. */
     public Optional<String> failure() {
-        Unconfirmed oldest = unconfirmed.peek();
-        if (oldest != null && System.nanoTime() - oldest.sentAt() > PATIENCE.toNanos()) {
+        if (failure.get() == null && isOverdue() && !isPatient.getAsBoolean()) {
             fail("no answer for " + PATIENCE.toSeconds() + " s");
         }
         return Optional.ofNullable(failure.get());
+    }
+
+    /** Whether changes wait for its release, or for longer than a mirror may take. */
+    boolean holdsWrites() {
+        return failure.get() != null || isOverdue();
+    }
+
+    private boolean isOverdue() {
+        Unconfirmed oldest = unconfirmed.peek();
+        return oldest != null && System.nanoTime() - oldest.sentAt() > PATIENCE.toNanos();
     }
 
     /** Ends it, and confirms nothing. */

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  *
  * @param known a guest as the log shows it by now, which may be old
  * @param carries whether the schemas in force can hold a report
+ * @param isLogSilent whether this node's heartbeats wait for the log
  * @param clock the node's witness clock
  */
 public record MirrorNode(
@@ -37,6 +39,7 @@ public record MirrorNode(
         Function<String, Optional<GuestState>> known,
         Consumer<ReplicaReport> reports,
         Predicate<ReplicaReport> carries,
+        BooleanSupplier isLogSilent,
         Supplier<Duration> clock) {
 
     MirrorStore store(String volume) {

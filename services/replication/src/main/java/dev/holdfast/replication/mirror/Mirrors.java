@@ -2,6 +2,7 @@ package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
@@ -31,6 +32,8 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private static final int MOST_SESSIONS = 32;
 
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(5);
+    private static final Duration LOOK = Duration.ofMillis(20);
+
     /** It may be copying a whole disk. */
     private static final Duration ARRIVAL_ENDS_WITHIN = Duration.ofHours(1);
 
@@ -47,10 +50,12 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private final ScheduledExecutorService tidying = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("old-mirrors").factory());
     private volatile boolean leaving;
+    private volatile boolean restarting;
 
     public Mirrors(MirrorNode node) {
         this.node = node;
         tidying.scheduleWithFixedDelay(this::tidy, 1, 1, TimeUnit.SECONDS);
+        tidying.scheduleWithFixedDelay(() -> owned.values().forEach(MachineMirror::notePause), 1, 1, TimeUnit.SECONDS);
     }
 
     /** A machine is started here; see {@link LocalMachine} for the rest. */
@@ -66,6 +71,10 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     @Override
     public Runnable take(Tunnel.Request request, Tunnel tunnel) throws IOException {
         String volume = request.hello().volume();
+        if (request.kind() == Tunnel.Kind.HANDOVER) {
+            hearWord(request);
+            return () -> {};
+        }
         if (leaving) {
             throw new IOException("it is being stopped");
         }
@@ -83,12 +92,21 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
             throw new IOException("it holds " + MOST_SESSIONS + " mirrors, which is the limit");
         }
         MirrorSession session = new MirrorSession(request, tunnel, node.store(volume));
+        tunnel.waitWhile(node.isLogSilent());
         sessions.add(session);
         hasLogs.remove(volume);
         return () -> {
             session.run();
             sessions.remove(session);
         };
+    }
+
+    private void hearWord(Tunnel.Request request) throws IOException {
+        Hello hello = request.hello();
+        Optional<MachineMirror> target = of(hello.volume(), request.number());
+        if (target.isPresent()) {
+            target.get().hearWord(new Runner(hello.source(), hello.sourceIncarnation(), hello.epoch()));
+        }
     }
 
     /** A replica has arrived. */
@@ -146,6 +164,23 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         }
     }
 
+    /**
+     * The process ends in order, and its machines run on. They give up their mirrors and the relay too, so no write waits for the
+     * next process.
+     */
+    public void leaveForRestart() throws InterruptedException {
+        long end = System.nanoTime() + LEAVES_WITHIN.toNanos();
+        restarting = true;
+        leave();
+        while (owned.values().stream().anyMatch(MachineMirror::isRelaying) && System.nanoTime() - end < 0) {
+            Thread.sleep(LOOK);
+        }
+    }
+
+    boolean isRestarting() {
+        return restarting;
+    }
+
     Semaphore departures() {
         return departures;
     }
@@ -178,6 +213,14 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         TwinVolume twin = new TwinVolume(node, guest, volume, epoch, base);
         twins.put(volume, twin);
         return twin;
+    }
+
+    /** The machine here takes that volume, and its next snapshot reads the disks whole. */
+    void takeOverTwin(String volume) throws IOException {
+        TwinVolume twin = twins.get(volume);
+        if (twin != null) {
+            twin.takeOver();
+        }
     }
 
     private void closeTwin(String volume, TwinVolume twin) {

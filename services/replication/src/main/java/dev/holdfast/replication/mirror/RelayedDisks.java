@@ -12,7 +12,7 @@ import java.util.Map;
 /** Has QEMU send each write of a machine to the relay, or no longer. To be changed only while writes may go on alone. */
 final class RelayedDisks implements Closeable {
     private final LocalMachine machine;
-    private DiskRelay relay;
+    private volatile DiskRelay relay;
     private Map<String, DiskRelay.Export> exports;
     private boolean isAttached;
     private volatile MirrorLink link;
@@ -24,6 +24,17 @@ final class RelayedDisks implements Closeable {
     /** Whether QEMU may send writes there, if only by the doing of an earlier process. */
     boolean mayBeAttached() {
         return Files.exists(machine.sockets().relay());
+    }
+
+    /** Whether QEMU's writes go through this process. */
+    boolean isServing() {
+        return relay != null;
+    }
+
+    /** Whether they wait for the relay, for a decision, or for a silent mirror. Any thread may ask. */
+    boolean holdWrites() {
+        MirrorLink present = link;
+        return isServing() ? present != null && present.holdsWrites() : mayBeAttached();
     }
 
     /** Null while the writes go no further. */

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Cuts a connection on which nothing moves. A blocked write has no timeout of its own, and a dead link may look like a
@@ -17,6 +18,7 @@ final class StallWatch implements AutoCloseable {
     private volatile long moved = System.nanoTime();
     private volatile boolean waiting = true;
     private volatile boolean stalled;
+    private volatile BooleanSupplier isPatient = () -> false;
 
     /** @param limit at least 4 ms */
     StallWatch(Closeable connection, Duration limit) {
@@ -44,6 +46,11 @@ final class StallWatch implements AutoCloseable {
         waiting = forOther;
     }
 
+    /** The limit does not count while that holds. */
+    void waitWhile(BooleanSupplier condition) {
+        isPatient = condition;
+    }
+
     /** Whether it was this watch that cut the connection. */
     boolean hasStalled() {
         return stalled;
@@ -51,7 +58,7 @@ final class StallWatch implements AutoCloseable {
 
     private void watch() {
         try {
-            while (!waiting || System.nanoTime() - moved < limit.toNanos()) {
+            while (!waiting || System.nanoTime() - moved < limit.toNanos() || isPatient.getAsBoolean()) {
                 LockSupport.parkNanos(limit.dividedBy(4).toNanos());
                 if (Thread.interrupted()) {
                     return;

@@ -9,6 +9,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** A connection between the replication of two nodes that was admitted as a replica is, and carries something else. */
 public final class Tunnel implements Closeable {
@@ -20,7 +21,9 @@ public final class Tunnel implements Closeable {
     /** What it carries. */
     public enum Kind {
         MIRROR,
-        MIGRATION
+        MIGRATION,
+        /** Nothing: the request itself repeats the last word of a live migration. */
+        HANDOVER
     }
 
     /**
@@ -67,6 +70,11 @@ public final class Tunnel implements Closeable {
             tunnel.close();
             throw failed;
         }
+    }
+
+    /** While that holds, no silence of the other side ends it. */
+    public void waitWhile(BooleanSupplier condition) {
+        watch.waitWhile(condition);
     }
 
     public DataInputStream in() {

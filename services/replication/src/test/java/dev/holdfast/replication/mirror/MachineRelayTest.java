@@ -14,6 +14,7 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.guard.relay.RelayStandIns;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.QemuProgram;
@@ -48,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +79,8 @@ class MachineRelayTest {
     private LocalMachine machine;
     private RelayedDisks disks;
     private MirrorLink link;
+    private MirrorSession session;
+    private volatile boolean isLogSilent;
 
     @BeforeEach
     void start() throws Exception {
@@ -87,7 +91,12 @@ class MachineRelayTest {
         Files.createDirectory(owner.live().resolve("tpm"));
         Files.write(owner.live().resolve(FILES.get(0)), new byte[KIB << 10]);
         Files.write(owner.live().resolve(FILES.get(1)), new byte[20_000]);
-        machine = new LocalMachine(order(), owner.live(), new MachineSockets(folder), null, () -> true);
+        machine = new LocalMachine(
+                order(),
+                owner.live(),
+                new MachineSockets(Files.createDirectories(folder.resolve("vm/db"))),
+                null,
+                () -> true);
         List<String> command = new ArrayList<>(List.of(
                 "qemu-system-x86_64",
                 "-nodefaults",
@@ -121,11 +130,11 @@ class MachineRelayTest {
                 target.driver,
                 target.floors,
                 new InFlightReceives(),
-                (request, tunnel) -> new MirrorSession(request, tunnel, store()),
+                (request, tunnel) -> session = new MirrorSession(request, tunnel, store()),
                 _ -> {});
         disks = new RelayedDisks(machine);
         disks.attach();
-        link = new MirrorLink(connect(1), () -> {});
+        link = new MirrorLink(connect(1), () -> {}, () -> isLogSilent);
         link.include(new FirmwareFiles(owner.live(), machine.start().spec().machine()));
         disks.sendTo(link);
     }
@@ -201,6 +210,70 @@ class MachineRelayTest {
     }
 
     @Test
+    void aWriteThatFindsTheStandInIsRepeatedAtOnceWhenTheRelayIsBack() throws Exception {
+        for (String event : List.of("nbd_reconnect_attempt", "nbd_connect_thread_sleep")) {
+            monitor.ask("trace-event-set-state", "{\"name\":\"" + event + "\",\"enable\":true}");
+        }
+        RelayStandIns standIns = new RelayStandIns(folder, Assertions::fail);
+        for (int restart = 0; restart < 2; restart++) {
+            disks.close();
+            standIns.takeOver();
+            Future<?> written = waiting(() -> io("write -f -q -P 7 0 4k"));
+            assertThat(disks.holdWrites()).isTrue();
+            disks = new RelayedDisks(machine);
+
+            disks.listen();
+
+            assertThat(written).succeedsWithin(PATIENCE);
+            assertThat(disks.holdWrites()).isFalse();
+        }
+        disks.attach();
+        io("read -q -P 7 0 4k");
+        assertThat(Files.readString(folder.resolve("log")))
+                .contains("nbd_reconnect_attempt")
+                .doesNotContain("nbd_connect_thread_sleep", "failed");
+    }
+
+    @Test
+    void aMachineThatAnEarlierProcessHandedOverEndsAlthoughItsRelayWasAway() throws Exception {
+        io("write -q -P 7 0 4k");
+        disks.close();
+        disks = new RelayedDisks(machine);
+
+        Departure.finishFor(machine, disks);
+
+        assertThat(qemu.onExit()).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void aSlowMirrorIsKeptWhileTheLogIsSilentAndGivenUpAfterwards() throws Exception {
+        isLogSilent = true;
+        Future<?> written;
+        // It appends nothing while its lock is held.
+        synchronized (session) {
+            written = waiting(() -> io("write -q -P 7 0 4k"));
+            awaitOverdue();
+            assertThat(link.failure()).isEmpty();
+        }
+        assertThat(written).succeedsWithin(PATIENCE);
+
+        synchronized (session) {
+            written = waiting(() -> io("write -q -P 8 0 4k"));
+            awaitOverdue();
+            isLogSilent = false;
+            assertThat(link.failure()).contains("no answer for 3 s");
+        }
+        link.release();
+        assertThat(written).succeedsWithin(PATIENCE);
+    }
+
+    private void awaitOverdue() throws InterruptedException {
+        while (!disks.holdWrites()) {
+            Thread.sleep(50);
+        }
+    }
+
+    @Test
     void firmwareThatCannotBeReadHoldsFlushesAndKeepsTheLink() throws Exception {
         link.cut(1);
         Snapshot replica = target.receiveWhole(owner.stream(
@@ -247,6 +320,7 @@ class MachineRelayTest {
                 _ -> Optional.of(guest),
                 reports::add,
                 _ -> true,
+                () -> false,
                 () -> PATIENCE);
         try (Mirrors mirrors = new Mirrors(node)) {
             MachineMirror mirror = new MachineMirror(node, mirrors, machine, new NoSnapshots());

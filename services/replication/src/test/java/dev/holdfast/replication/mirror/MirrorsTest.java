@@ -89,6 +89,7 @@ class MirrorsTest {
                 _ -> Optional.of(guest),
                 _ -> {},
                 _ -> true,
+                () -> false,
                 () -> Duration.ZERO));
     }
 }

@@ -155,13 +155,15 @@ final class MirroredRun {
                         world.committed().guests().values(),
                         arrived.keySet(),
                         Set.of()),
+                new MirrorFacts.Here(!life.machine.hearsLog() || !world.log.available(), false),
                 new MirrorFacts.Machine(true, connection != null || isTakenOver && !isRecovered, false, isRecovered),
                 MirrorFacts.Volume.UNCHECKED,
                 connection == null ? MirrorFacts.LinkStatus.failed("unreachable") : linkStatus(),
                 new MirrorFacts.Handover(
                         handover.role(),
                         volume().handedOverUnder == start.epoch(),
-                        isTakenOver && volume().arrivedUnder == start.epoch()));
+                        isTakenOver && volume().arrivedUnder == start.epoch(),
+                        false));
     }
 
     private MirrorFacts.LinkStatus linkStatus() {
@@ -203,7 +205,7 @@ final class MirroredRun {
                 isRecovered = true;
                 world.rule("M2_TAKEN_OVER");
             }
-            case MirrorAction.CheckVolume _, MirrorAction.Detach _ -> {}
+            case MirrorAction.CheckVolume _, MirrorAction.Detach _, MirrorAction.RepeatWord _ -> {}
         }
     }
 
