@@ -63,8 +63,9 @@ import java.util.Optional;
  *               it fails                                  Left          hang up
  * </pre>
  *
- * <p>It fails too if the log or the mirror gives it up, the mirror ends or is not recorded, or the memory does not get across. Rule L2 holds because
- * no way leads from Stays to RUN, and none from Quitting to a report.
+ * <p>It fails too if the log or the mirror gives it up, the mirror ends or is not recorded, or the memory does not get across.
+ * Rule L2 holds because no way leads from Stays to RUN, and none from Quitting to a report. If RUN is lost, the run's mirror
+ * repeats it.
  */
 public final class DepartureSteps {
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(1);
