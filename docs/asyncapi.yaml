@@ -6915,7 +6915,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 2026244967
+      x-derived-id: 1365043357
       schema:
         type: record
         name: ClusterEventsValue
@@ -9662,7 +9662,9 @@ components:
                                       is paused or makes no snapshots. BACKUP: a guest''s backups are late, fail, are not
                                       proven or can be deleted. FENCING: a node has no usable fence level, or is not switched
                                       on again. READINESS: no other node could start a guest. DISK: a file system of a node
-                                      fills or has failed.'
+                                      fills or has failed. PROMISES: the guard of a node gets too few promises. LOST_PATH:
+                                      a network path between two guards is lost. ONE_PATH: two guards have only one network
+                                      path.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -9675,6 +9677,9 @@ components:
                                       - FENCING
                                       - READINESS
                                       - DISK
+                                      - PROMISES
+                                      - LOST_PATH
+                                      - ONE_PATH
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -11435,7 +11440,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1649195815
+      x-derived-id: 1835445552
       schema:
         type: record
         name: ClusterStateValue
@@ -11850,7 +11855,9 @@ components:
                                               BACKUP: a guest''s backups are late, fail, are not proven or can be deleted.
                                               FENCING: a node has no usable fence level, or is not switched on again. READINESS:
                                               no other node could start a guest. DISK: a file system of a node fills or has
-                                              failed.'
+                                              failed. PROMISES: the guard of a node gets too few promises. LOST_PATH: a network
+                                              path between two guards is lost. ONE_PATH: two guards have only one network
+                                              path.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -11863,6 +11870,9 @@ components:
                                               - FENCING
                                               - READINESS
                                               - DISK
+                                              - PROMISES
+                                              - LOST_PATH
+                                              - ONE_PATH
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -15456,7 +15466,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1137280517
+      x-derived-id: 1635962080
       schema:
         type: record
         name: AuditJournalValue
@@ -18294,7 +18304,9 @@ components:
                                             a guest''s replication is paused or makes no snapshots. BACKUP: a guest''s backups
                                             are late, fail, are not proven or can be deleted. FENCING: a node has no usable
                                             fence level, or is not switched on again. READINESS: no other node could start
-                                            a guest. DISK: a file system of a node fills or has failed.'
+                                            a guest. DISK: a file system of a node fills or has failed. PROMISES: the guard
+                                            of a node gets too few promises. LOST_PATH: a network path between two guards
+                                            is lost. ONE_PATH: two guards have only one network path.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -18307,6 +18319,9 @@ components:
                                             - FENCING
                                             - READINESS
                                             - DISK
+                                            - PROMISES
+                                            - LOST_PATH
+                                            - ONE_PATH
                                         doc: What is wrong.
                                       - name: name
                                         type: string

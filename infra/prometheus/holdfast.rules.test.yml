@@ -105,6 +105,43 @@ tests:
               summary: Node a is fenced. Its guests run elsewhere, and one more failure may stop them.
               action: "holdfast why a; repair it and start it again"
 
+  - name: guests on promises are not called down, and a short lease is no alarm while there are promises
+    interval: 15s
+    input_series:
+      # The log takes no heartbeats of a. The services of c are away.
+      - {series: 'holdfast_on_promises{node="a",instance="a:19095"}', values: '1x20'}
+      - {series: 'holdfast_lease_margin_seconds{node="a",instance="a:19095"}', values: '0x20'}
+      - {series: 'holdfast_guard_margin_seconds{node="a",instance="a:19095"}', values: '9x20'}
+      - {series: 'holdfast_quorate{node="b",instance="b:19095"}', values: '1x20'}
+      - {series: 'holdfast_lease_margin_seconds{node="b",instance="b:19095"}', values: '1.5 0 1.5x18'}
+      - {series: 'holdfast_promised{node="b",instance="b:19095"}', values: '1x20'}
+      - {series: 'holdfast_node_state{node="c",state="suspect",instance="b:19095"}', values: '1x20'}
+      - {series: 'holdfast_node_on_promises{node="c",instance="b:19095"}', values: '1x20'}
+    promql_expr_test:
+      - expr: 'sum by (alertname, node) (ALERTS{alertstate="firing"})'
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="HoldfastOnPromises", node="a"}', value: 1}
+          - {labels: '{alertname="HoldfastOnPromises", node="c"}', value: 1}
+
+  - name: missing promises, a lost path to a live node and repeated silences are named
+    interval: 15s
+    input_series:
+      - {series: 'holdfast_quorate{node="a",instance="a:19095"}', values: '1x30'}
+      - {series: 'holdfast_promised{node="a",instance="a:19095"}', values: '0x30'}
+      - {series: 'holdfast_node_state{node="b",state="live",instance="a:19095"}', values: '1x30'}
+      - {series: 'holdfast_node_state{node="c",state="live",instance="a:19095"}', values: '0x30'}
+      - {series: 'holdfast_paths_lost{node="a",peer="b",instance="a:19095"}', values: '1x30'}
+      - {series: 'holdfast_paths_lost{node="a",peer="c",instance="a:19095"}', values: '1x30'}
+      - {series: 'holdfast_suspect_total{node="b",instance="a:19095"}', values: '0 1 1 2 3 4x25'}
+    promql_expr_test:
+      - expr: 'sum by (alertname, node, peer) (ALERTS{alertstate="firing"})'
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="HoldfastNoPromises", node="a"}', value: 1}
+          - {labels: '{alertname="HoldfastPathLost", node="a", peer="b"}', value: 1}
+          - {labels: '{alertname="HoldfastNodeSilentAgainAndAgain", node="b"}', value: 1}
+
   - name: a majority that is lost is told at once, and when nobody is left to tell of it too
     interval: 15s
     input_series:

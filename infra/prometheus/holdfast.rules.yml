@@ -8,6 +8,8 @@ groups:
     rules:
       - record: holdfast:node_state:max
         expr: max by (node, state) (holdfast_node_state and on (instance) (holdfast_quorate == 1))
+      - record: holdfast:node_on_promises:max
+        expr: max by (node) (holdfast_node_on_promises and on (instance) (holdfast_quorate == 1))
       - record: holdfast:fence_level_ok:max
         expr: max by (node) (holdfast_fence_level_ok and on (instance) (holdfast_quorate == 1))
       - record: holdfast:guest_wanted:max
@@ -51,12 +53,40 @@ groups:
           summary: "{{ $labels.instance }} does not answer to Prometheus."
           action: Look at the machine.
       - alert: HoldfastNodeSuspect
-        expr: holdfast:node_state:max{state="suspect"} == 1
+        expr: holdfast:node_state:max{state="suspect"} == 1 unless on (node) (holdfast:node_on_promises:max == 1)
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} is silent on a moving log and not fenced yet."
           action: "Look at the machine; if it has no power: holdfast fence confirm {{ $labels.node }}"
+      # By its own word if the log stands still, by that of the others if its services are away.
+      - alert: HoldfastOnPromises
+        expr: max by (node) (holdfast_on_promises) == 1 or holdfast:node_on_promises:max == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The log takes no heartbeats of node {{ $labels.node }}. Its guests run on promises, and nothing restarts them."
+          action: "Leave the hosts on. holdfast status says why, and whether the node will be fenced."
+      - alert: HoldfastNodeSilentAgainAndAgain
+        expr: max by (node) (increase(holdfast_suspect_total[15m])) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} was silent {{ $value | humanize }} times in 15 minutes."
+          action: Its services may keep crashing. See logs/node.log there.
+      - alert: HoldfastNoPromises
+        expr: holdfast_promised == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} gets no promises. Its guests end if the log stalls or its services restart."
+          action: "holdfast status says why: UDP port 19088 is closed, or the upgrade is not finished."
+      - alert: HoldfastPathLost
+        expr: holdfast_paths_lost > 0 and on (peer) label_replace(holdfast:node_state:max{state="live"} == 1, "peer", "$1", "node", "(.*)")
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The guard of node {{ $labels.node }} has lost a network path to {{ $labels.peer }}."
+          action: "holdfast status names the address. Check cable and switch."
       - alert: HoldfastNodeFenced
         expr: holdfast:node_state:max{state="fenced"} == 1
         labels: {severity: critical}
@@ -77,14 +107,15 @@ groups:
           summary: "Node {{ $labels.node }} lost its lease {{ $value | humanize }} times in 15 minutes."
           action: A slow disk or network. Consider the profile careful.
       - alert: HoldfastNoLease
-        expr: holdfast_lease_margin_seconds == 0
+        expr: holdfast_lease_margin_seconds == 0 unless on (instance) (holdfast_guard_margin_seconds > 0)
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "Node {{ $labels.node }} holds no lease and runs nothing."
           action: "What its /ready says, and logs/node.log"
+      # With promises the lease by the log may run out: with profile rapid it does at each failover of Kafka.
       - alert: HoldfastLeaseMarginLow
-        expr: min_over_time(holdfast_lease_margin_seconds[5m]) < 3 and holdfast_lease_margin_seconds > 0
+        expr: min_over_time(holdfast_lease_margin_seconds[5m]) < 3 and holdfast_lease_margin_seconds > 0 unless on (instance) (holdfast_promised == 1)
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -125,7 +156,7 @@ groups:
         annotations:
           summary: "The disk or pool {{ $labels.pool }} of node {{ $labels.node }} is {{ $value | humanizePercentage }} full."
           action: Make room. holdfast status says what takes it.
-      # A broker whose disk is full stops, and its node with it. In a new cluster the log grows until its oldest records are deleted.
+      # A broker whose disk is full stops. In a new cluster the log grows until its oldest records are deleted.
       - alert: HoldfastLogDiskFills
         expr: predict_linear(holdfast_log_disk_free_bytes[1d], 14 * 24 * 3600) < 0 or holdfast_log_disk_free_bytes / holdfast_log_disk_size_bytes < 0.1
         for: 1h

@@ -6,7 +6,7 @@
 @param List<Part> rows
 @param Situation situation
 <div id="node-list">
-  @for(Notice notice : situation.versionNotice().stream().toList())
+  @for(Notice notice : situation.nodeNotices())
     <p class="notice" data-notice="${notice.name()}">Note: ${notice.says()}. To do: ${Wording.here(notice.advice())}.</p>
   @endfor
   @if(rows.isEmpty())

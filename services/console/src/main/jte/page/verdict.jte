@@ -33,7 +33,9 @@
       @if(verdict.stood() != null)
         Below is how things stood at <span class="age">${Times.moment(verdict.stood(), situation.at())}</span>.
       @endif
-      @if(situation.isOld() && situation.isRead() && !situation.isPast())
+      @if(!situation.promised().guests().isEmpty())
+        Leave the hosts on, and start with <code>${Wording.here("./holdfast doctor")}</code>.
+      @elseif(situation.isOld() && situation.isRead() && !situation.isPast())
         Guests may have stopped or moved since. Start with <code>${Wording.here("./holdfast doctor")}</code>.
       @endif
     </p>

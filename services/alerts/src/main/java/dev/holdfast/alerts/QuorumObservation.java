@@ -29,14 +29,17 @@ public final class QuorumObservation {
     }
 
     /**
+     * @param isInHiccup whether promises bridge a moment without the log, as the profile means them to
      * @param undecided for how long the journal has not grown; it asks a broker, so it is called only while alerts are on
      *     and the node holds its lease
      */
-    public static QuorumObservation at(DecisionWatch log, Duration leaseMargin, Supplier<Duration> undecided) {
+    public static QuorumObservation at(
+            DecisionWatch log, Duration leaseMargin, boolean isInHiccup, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
-        boolean isHeard = Disarming.usualMargin(
-                        log.cluster().map(ClusterView::settings).orElse(null), leaseMargin)
-                .isPositive();
+        boolean isHeard = isInHiccup
+                || Disarming.usualMargin(
+                                log.cluster().map(ClusterView::settings).orElse(null), leaseMargin)
+                        .isPositive();
         Optional<AlertSwitch> alerts = log.cluster()
                 .filter(view -> isCaughtUp && (view.plans().stop() == null || isHeard))
                 .map(view -> view.plans().stop() == null

@@ -1,6 +1,7 @@
 package dev.holdfast.alerts;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.wire.GuardAnswer;
 import dev.holdfast.core.alert.AlertMessage.Kind;
 import dev.holdfast.core.alert.Subject;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,7 @@ public final class QuorumWatch {
     static final Duration CALL_EVERY = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
+    private static final int GUESTS_NAMED = 20;
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(15);
 
@@ -28,6 +31,7 @@ public final class QuorumWatch {
     private final ReceiversFile receivers;
     private final Path file;
     private final Outbox outbox;
+    private final Supplier<Optional<GuardAnswer>> guard;
     private AlertSwitch alerts;
     private QuorumLoss loss;
     private String written;
@@ -36,12 +40,15 @@ public final class QuorumWatch {
     private Duration retry = FIRST_RETRY;
     private boolean isStarting = true;
 
-    public QuorumWatch(String cluster, String node, NodeFolder folder, Outbox outbox) {
+    /** @param guard asked only for a message */
+    public QuorumWatch(
+            String cluster, String node, NodeFolder folder, Outbox outbox, Supplier<Optional<GuardAnswer>> guard) {
         this.cluster = cluster;
         this.node = node;
         this.receivers = new ReceiversFile(folder);
         this.file = folder.root().resolve(AlertMemory.NAME);
         this.outbox = outbox;
+        this.guard = guard;
         AlertMemory kept = AlertMemory.read(file);
         this.alerts = kept.alerts();
         this.loss = kept.loss();
@@ -108,10 +115,23 @@ public final class QuorumWatch {
         return new Alert(id, cluster, node, kind, headline, subjects, text);
     }
 
-    private static String cause(QuorumObservation look) {
+    private String cause(QuorumObservation look) {
+        Optional<GuardAnswer> promised = guard.get().filter(GuardAnswer::onPromises);
+        if (promised.isPresent()) {
+            return onPromises(promised.get().guests());
+        }
         return look.lease
                 ? "It holds its lease, but the cluster makes no decisions. No guest can fail over."
-                : "It holds no lease, so it runs no guest. If the others have no quorum either, all guests are down.";
+                : "It holds no lease, so it runs no guest. Other nodes keep their guests only while their guards reach each other.";
+    }
+
+    private static String onPromises(List<String> guests) {
+        String named = String.join(", ", guests.subList(0, Math.min(GUESTS_NAMED, guests.size())))
+                + (guests.size() > GUESTS_NAMED ? " and " + (guests.size() - GUESTS_NAMED) + " more" : "");
+        return (guests.isEmpty()
+                        ? "It has no guests. Its guard reaches other guards, whose guests may run on promises."
+                        : "Its guests run on promises: " + named + ".")
+                + " Nothing restarts or fails over until the log is back. Leave the hosts on: a guard that is alone ends its guests.";
     }
 
     private synchronized void sent(Alert alert, Outcome outcome) {

@@ -3,6 +3,7 @@ package dev.holdfast.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.wire.GuardAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ class QuorumWatchTest {
     private final List<Alert> tried = new CopyOnWriteArrayList<>();
     private final List<Alert> calls = new CopyOnWriteArrayList<>();
     private volatile boolean reachable = true;
+    private Optional<GuardAnswer> guard = Optional.empty();
     private Instant now = Instant.EPOCH;
     private Outbox outbox;
     private QuorumWatch watch;
@@ -61,6 +63,17 @@ class QuorumWatchTest {
         assertThat(tried).extracting(Alert::id).containsExactly("no-quorum-a-60", "no-quorum-a-60-over");
         assertThat(tried.getFirst().text()).contains("no quorum since 1970-01-01T00:01:00Z", "holds no lease");
         assertThat(tried.getLast().text()).contains("quorum again since 1970-01-01T00:08:00Z");
+    }
+
+    @Test
+    void theReportNamesTheGuestsThatRunOnPromises() {
+        minutes(1, WELL);
+        guard = Optional.of(new GuardAnswer("id", true, Duration.ofMinutes(2), List.of("db", "web")));
+        minutes(3, QuorumObservation.NOTHING);
+
+        assertThat(tried.getFirst().text())
+                .contains("Its guests run on promises: db, web.", "Nothing restarts or fails over")
+                .doesNotContain("runs no guest");
     }
 
     @Test
@@ -143,7 +156,7 @@ class QuorumWatchTest {
         }
         NodeFolder node = new NodeFolder(folder);
         outbox = new Outbox(new ReceiversFile(node), this::send, Outbox.LIMIT);
-        watch = new QuorumWatch("clinic", "a", node, outbox);
+        watch = new QuorumWatch("clinic", "a", node, outbox, () -> guard);
     }
 
     private Outcome send(Channel channel, Alert alert, Duration within) {

@@ -29,6 +29,7 @@ public final class Audit {
     private final Bounds bounds;
     private final OperatorSignatures signatures;
     private final NodeSignatures nodes;
+    private final FenceReleases releases;
     private final Holders holders = new Holders();
     private final MirrorProofs mirrors = new MirrorProofs();
     private final Map<String, Long> offsets = new HashMap<>();
@@ -63,6 +64,7 @@ public final class Audit {
      */
     public Audit(Codecs codecs, Bounds bounds, List<Signature> signatures, NodeSignatures nodes) {
         this.nodes = nodes;
+        this.releases = new FenceReleases(codecs);
         this.journal = new JournalReader(codecs);
         this.checkpoint = new CheckpointParts(new EntityCodec(codecs));
         this.bounds = bounds;
@@ -186,6 +188,7 @@ public final class Audit {
 
     /** Kafka gives transaction markers an offset too: only on the heartbeat log, where there are none, all must follow. */
     private void input(JournalInput input) {
+        releases.take(input);
         Long known = offsets.put(input.at().topic(), input.at().offset());
         if (known == null) {
             return;
@@ -223,6 +226,7 @@ public final class Audit {
             case ClusterEvent.SettingsApplied applied -> nodes.inForce(applied.settings());
             default -> { }
         }
+        releases.take(decided.decision()).ifPresent(promised -> bad(decided.entry(), promised));
         if (holdersKnown) {
             holders.take(decided.decision().event())
                     .ifPresent(second -> bad(decided.entry(), "lets a guest run twice: " + second));

@@ -18,6 +18,7 @@ import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.NodeSuspected;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.VolumeEvent;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
@@ -47,6 +48,7 @@ final class OpenOutage {
     private Line fence;
     private NodeState fenced;
     private Duration needed;
+    private Duration onPromises;
     private Line ended;
     private Line promoted;
     private Reading silentSince;
@@ -107,6 +109,7 @@ final class OpenOutage {
                 fence = line;
                 fenced = before.node(node.node());
                 needed = Silence.untilFenced(before, fenced);
+                onPromises = OnPromises.lasted(before, fenced);
                 ends(Step.FENCED, line);
             }
             case RunnerDischarged discharged when ended == null -> {
@@ -206,9 +209,9 @@ final class OpenOutage {
             return new Proof(
                     fence.decision().cause().rule(), fence.decision().event().summary(),
                     bySilence ? fenced.lastOffset() : -1, bySilence ? needed : null,
-                    fence.decision().cause().evidence());
+                    fence.decision().cause().evidence(), onPromises);
         }
         Line line = kind() == Kind.MOVE ? moved : ended != null ? ended : lines.getFirst();
-        return new Proof(line.decision().cause().rule(), line.decision().event().summary(), -1, null, List.of());
+        return new Proof(line.decision().cause().rule(), line.decision().event().summary(), -1, null, List.of(), null);
     }
 }

@@ -123,8 +123,9 @@ public record Receipt(
      * @param silentSince offset of the last beat of what ran it before; -1 unless a silence was the proof
      * @param needed how long the silence had to be proven (T of rule R6); null unless a silence was the proof
      * @param evidence what the witnesses proved; empty where the rule needs none
+     * @param onPromises for how long its node's guard was heard after the last heartbeat; null if it was not
      */
-    public record Proof(Rule rule, String says, long silentSince, Duration needed, List<Evidence> evidence) {
+    public record Proof(Rule rule, String says, long silentSince, Duration needed, List<Evidence> evidence, Duration onPromises) {
 
         public Proof {
             evidence = List.copyOf(evidence);

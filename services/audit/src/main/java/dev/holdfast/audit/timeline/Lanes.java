@@ -9,6 +9,7 @@ import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.event.StorageEvent;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -100,6 +101,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
     public static final class Reading {
 
         private static final String REMOVED = "removed";
+        private static final String ON_PROMISES = ", on promises";
 
         private final Instant from;
         private final Instant to;
@@ -111,6 +113,7 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         /** The guests as last drawn. Most turns change no guest and no node's lane. */
         private final Map<String, GuestState> drawn = new HashMap<>();
         private Set<String> live = Set.of();
+        private Set<String> onPromises = Set.of();
         private Instant begun;
         private Instant now = Instant.EPOCH;
 
@@ -171,12 +174,15 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         }
 
         private void states(ClusterState state) {
-            state.nodes().values().stream().filter(node -> wanted.test(node.name()))
-                    .forEach(node -> span(nodes, "node/", node.name(), kind(node), says(node)));
+            Set<String> promisedNow = state.nodes().values().stream()
+                    .filter(node -> OnPromises.of(state, node).isPresent()).map(NodeState::name).collect(Collectors.toSet());
+            state.nodes().values().stream().filter(node -> wanted.test(node.name())).forEach(node -> span(
+                    nodes, "node/", node.name(), kind(node), says(node) + (promisedNow.contains(node.name()) ? ON_PROMISES : "")));
             Set<String> liveNow = state.nodes().values().stream()
                     .filter(NodeState::isLive).map(NodeState::name).collect(Collectors.toSet());
-            if (!liveNow.equals(live)) {
+            if (!liveNow.equals(live) || !promisedNow.equals(onPromises)) {
                 live = liveNow;
+                onPromises = promisedNow;
                 drawn.clear();
             }
             for (GuestState guest : state.guests().values()) {
@@ -273,7 +279,8 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
                 return Kind.OFF;
             }
             return switch (guest.phase()) {
-                case GuestPhase.Running running -> running.answering() && isLive(state, running) ? Kind.WELL : Kind.UNCERTAIN;
+                case GuestPhase.Running running -> running.answering() && (isLive(state, running) || OnPromises.of(state, guest).isPresent())
+                        ? Kind.WELL : Kind.UNCERTAIN;
                 case GuestPhase.Idle _, GuestPhase.Errored _ -> Kind.DOWN;
                 case GuestPhase.Promoting _, GuestPhase.Promoted _, GuestPhase.Starting _, GuestPhase.Stopping _,
                         GuestPhase.Handing _ -> Kind.UNCERTAIN;
@@ -287,7 +294,8 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
         private static String says(ClusterState state, GuestState guest) {
             return switch (guest.phase()) {
                 case GuestPhase.Running running -> running.runner().node()
-                        + (!isLive(state, running) ? ", which is not live" : running.answering() ? "" : ", no answer");
+                        + (OnPromises.of(state, guest).isPresent() ? ON_PROMISES
+                                : !isLive(state, running) ? ", which is not live" : running.answering() ? "" : ", no answer");
                 case GuestPhase.Idle idle -> guest.waiting() == null ? "idle" : "waits: " + PlainReason.of(guest.waiting().reason());
                 case GuestPhase.Errored errored -> "error: " + errored.reason();
                 case GuestPhase.Promoting promoting -> "promoting on " + promoting.node();

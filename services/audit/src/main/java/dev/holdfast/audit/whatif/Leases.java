@@ -9,6 +9,9 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardLease;
+import dev.holdfast.core.promise.PeerPaths;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +24,8 @@ import java.util.TreeMap;
 /**
  * Which leases would have been lost or kept. A beat tells which of its node's beats was the newest one acknowledged when
  * it was sent: if that one was sent longer ago than a lease, the lease was over by then (rule R3). What it quotes was read
- * before its clock, so one that came between the two is not known; a lease no shorter than the real one was held.
+ * before its clock, so one that came between the two is not known; a lease no shorter than the real one was held. So was one that
+ * enough guards had just promised (rule V3).
  */
 final class Leases {
 
@@ -38,6 +42,8 @@ final class Leases {
         private final TreeMap<Long, Duration> bySeq = new TreeMap<>();
         /** How much longer its lease is supposed to be than it was: a beat knows settings later than the log does. */
         private Duration longer = Duration.ZERO;
+        /** When its newest beat was sent that says that enough guards promise and answer; null for none. */
+        private Duration promisedAt;
         /** What is told of a lease that would be over, until a beat shows that it was renewed; null for none. */
         private Difference over;
 
@@ -85,6 +91,10 @@ final class Leases {
         }
         long acked = Math.max(1, beat.ackedSeq());
         Duration granted = known.bySeq.get(acked);
+        known.promisedAt = isPromised(turn.before(), beat) ? beat.sentAt() : known.promisedAt;
+        if (granted != null && known.promisedAt != null && known.promisedAt.compareTo(granted) > 0) {
+            granted = known.promisedAt;
+        }
         Duration lease = world.lease(turn.before(), beat);
         known.longer = lease.minus(beat.lease());
         known.bySeq.put(beat.seq(), beat.sentAt());
@@ -99,6 +109,17 @@ final class Leases {
         return closed;
     }
 
+    private boolean isPromised(ClusterState state, Heartbeat beat) {
+        if (beat.guard() == null || !beat.guard().covered()) {
+            return false;
+        }
+        List<String> others = state.settings().voters().stream().filter(voter -> !voter.equals(beat.node())).toList();
+        long silent = others.stream()
+                .filter(voter -> world.isLeftOut(voter) || beat.guard().paths().get(voter) instanceof PeerPaths paths && paths.working() == 0)
+                .count();
+        return others.size() - silent >= GuardLease.promisesNeeded(others.size());
+    }
+
     /** A lease that would be over, by the first beat that was sent after its end and the longest time without another. */
     private static Difference over(Past.Turn turn, Heartbeat beat, Difference before, Duration lease, Duration held) {
         Duration delta = lease.minus(held);
@@ -109,7 +130,7 @@ final class Leases {
                 Kind.LEASE, beat.node(), beat.incarnation(), Change.ADDED, delta, null,
                 before == null ? Moment.of(turn) : before.supposed(), new ArrayList<>(beat.running().keySet()),
                 "its lease of " + DurationText.of(lease) + " would have ended: heartbeat " + beat.seq() + " was sent "
-                        + held.toMillis() + " ms after the last acknowledged one");
+                        + held.toMillis() + " ms after the last acknowledged one" + (beat.guard() == null ? "" : " or promise"));
     }
 
     /** A lease that ended would have ended at another time, if at all. */

@@ -16,6 +16,7 @@ import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
@@ -37,6 +38,7 @@ final class SupposedWorld {
     private static final List<Stage> STAGES = DecisionMaker.STAGES.subList(0, DecisionMaker.STAGES.size() - 1);
 
     private final Supposition supposition;
+    private final SupposedPromises promises = new SupposedPromises();
     private final Map<Timing, Timing> supposed = new HashMap<>();
     /** What each version of the settings really said. */
     private final Map<Long, Timing> versions = new HashMap<>();
@@ -121,8 +123,9 @@ final class SupposedWorld {
             case NodeMessage message when isLeftOut(message.node()) -> silent(recorded);
             case Heartbeat beat when before.settings() != null && !Disarming.isEndless(beat.lease()) -> {
                 Timing named = timing(versions.getOrDefault(beat.settingsVersion(), before.settings().timing()));
+                GuardReport guard = promises.of(beat, before, timing(before.settings().timing()));
                 yield new Input(
-                        recorded.at(), recorded.heartbeatLog(), recorded.key(), beat.with(named.lease(), named.wd()));
+                        recorded.at(), recorded.heartbeatLog(), recorded.key(), beat.with(named.lease(), named.wd()).with(guard));
             }
             // Those in force are taken from what was recorded; the first ones make the voters known.
             case ClusterSettings settings when before.settings() != null -> silent(recorded);

@@ -59,7 +59,8 @@ public final class IndexedWhy implements Why.Lookup {
                         .map(settings -> settings.timing().profile())
                         .orElse(null),
                 null,
-                journal.body(found.input()).summary());
+                journal.body(found.input()).summary(),
+                null);
     }
 
     /** Only the state before a fencing says how long the silence had to be. */

@@ -1,6 +1,8 @@
 package dev.holdfast.audit.why;
 
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.guest.DurationText;
 
 /** Rules in the words of an operator. */
 public final class RuleWords {
@@ -10,8 +12,8 @@ public final class RuleWords {
     public static String of(Rule rule) {
         return switch (rule) {
             case R1_INCARNATION -> "a new incarnation of a node starts only when nothing of the old one runs";
-            case R6_SILENCE -> "two other voters confirmed that the node was silent for longer than lease, watchdog and margin: "
-                    + "by then the node's own watchdog had stopped everything on it";
+            case R6_SILENCE -> "two other voters confirmed that the node was silent for longer than lease, watchdog and margin, "
+                    + "and promised it nothing more: by then the node's own watchdog had stopped everything on it";
             case SIGNATURE -> "a record counts as a node's only if the node's key signed it";
             case R7_IGNORED -> "a fenced incarnation is ignored for ever, as a node and as a witness";
             case R8_POSSIBLE_RUNNERS -> "a guest starts only when no other copy can be running; only a report, a fence or a "
@@ -35,7 +37,9 @@ public final class RuleWords {
             case POWER_FENCING -> "only the log orders a cut of power, and only by a tested level";
             case ROLES -> "the leading roles leave the busiest node";
             case WATCHDOG -> "a watchdog device must reset its machine in time";
-            case PROMISES -> "a node that sends no heartbeats keeps its guests for a limited time";
+            case PROMISES -> "while the log moves, a node without heartbeats gets promises for "
+                    + DurationText.of(PromiseRules.WITHOUT_HEARTBEATS) + ", or for " + DurationText.of(PromiseRules.WITHOUT_SERVICES)
+                    + " while its services restart";
             case LOG_GAP -> "a longer gap of the log raises the lease of profile quick";
             case BACKUP -> "a node that holds a replica and does not run the guest backs it up; a test restore proves a backup";
             case ALERT -> "one live node sends each alert; another is named if it fails or does not report within 60 s";

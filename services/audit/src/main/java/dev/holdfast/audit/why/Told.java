@@ -13,5 +13,7 @@ import java.time.Instant;
  * @param needed for a fencing, T of rule R6: how long the silence had to be proven; null for anything else, and
  *     possibly in a chain
  * @param input what the record that completed it said, in one line
+ * @param onPromises for a fencing, how long the node's guard was heard after its last heartbeat; null if it was not, and as
+ *     {@code needed} is
  */
-public record Told(long entry, Instant at, Decision decision, String profile, Duration needed, String input) {}
+public record Told(long entry, Instant at, Decision decision, String profile, Duration needed, String input, Duration onPromises) {}

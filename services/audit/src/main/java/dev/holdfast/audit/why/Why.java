@@ -16,6 +16,8 @@ import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.LastFailures;
+import dev.holdfast.core.health.OnPromises;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Aliases;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -100,9 +102,10 @@ public final class Why {
         Duration needed = decided.decision().event() instanceof NodeEvent.NodeFenced fenced
                 ? Silence.untilFenced(before, before.node(fenced.node()))
                 : null;
+        Duration onPromises = needed == null ? null : OnPromises.lasted(before, before.node(decided.decision().event().entity()));
         String profile = before.settings() == null ? null : before.settings().timing().profile();
         return new Told(
-                decided.entry(), turn.recordedAt(), decided.decision(), profile, needed, turn.input().body().summary());
+                decided.entry(), turn.recordedAt(), decided.decision(), profile, needed, turn.input().body().summary(), onPromises);
     }
 
     /** Names that can be asked about: guests, then nodes. */
@@ -159,6 +162,7 @@ public final class Why {
     private String standing(NodeState node) {
         return node.name() + (node.incarnation() == null ? "" : "/" + node.incarnation()) + " is "
                 + node.liveness().word()
+                + OnPromises.of(state, node).map(promised -> ", and runs on promises: " + promised.cause()).orElse("")
                 + (node.whyNoGuests() == null ? "" : "; it takes no guests: " + node.whyNoGuests());
     }
 
@@ -238,6 +242,8 @@ public final class Why {
             case GuestPhase.Promoting promoting -> "is being promoted on " + promoting.node();
             case GuestPhase.Promoted promoted -> "is promoted on " + promoted.node();
             case GuestPhase.Starting starting -> "is being started on " + starting.runner().node();
+            case GuestPhase.Running running when OnPromises.of(state, guest).isPresent() ->
+                "runs on promises on " + running.runner().node() + ", which sends no heartbeats";
             case GuestPhase.Running running when !state.node(running.runner().node()).isLive() ->
                 "ran on " + running.runner().node() + ", which is not live";
             case GuestPhase.Running running ->
@@ -274,7 +280,7 @@ public final class Why {
     private List<Decision> around(Decision decision) {
         List<Decision> chain = new ArrayList<>();
         if (decision.event() instanceof NodeEvent.NodeFenced fenced) {
-            suspicionOf(decision, fenced).ifPresent(chain::add);
+            chain.addAll(silenceBefore(decision, fenced.node(), fenced.incarnation()));
             chain.addAll(CutChain.before(decision, fenced, all));
             chain.add(decision);
             Set<String> guests = new TreeSet<>();
@@ -287,6 +293,9 @@ public final class Why {
                 }
             }
             guests.forEach(guest -> chain.addAll(untilWell(decision, guest)));
+        } else if (decision.event() instanceof NodeEvent.PromisesEnded ended) {
+            chain.addAll(silenceBefore(decision, ended.node(), ended.incarnation()));
+            chain.add(decision);
         } else if (decision.event() instanceof FenceEvent event) {
             chain.addAll(CutChain.around(decision, event, all));
         } else if (decision.event() instanceof BackupEvent) {
@@ -301,13 +310,21 @@ public final class Why {
         return chain.stream().distinct().toList();
     }
 
-    private Optional<Decision> suspicionOf(Decision fence, NodeEvent.NodeFenced fenced) {
-        return all.stream()
-                .filter(decision -> decision.sequence() < fence.sequence()
-                        && decision.event() instanceof NodeEvent.NodeSuspected suspected
-                        && suspected.node().equals(fenced.node())
-                        && suspected.incarnation().equals(fenced.incarnation()))
-                .reduce((one, other) -> other);
+    /** The last suspicion of that incarnation, and the end of its promises if that followed. */
+    private List<Decision> silenceBefore(Decision end, String node, Incarnation incarnation) {
+        List<Decision> silence = new ArrayList<>();
+        for (Decision decision : all) {
+            if (decision.sequence() >= end.sequence() || !isAboutNode(decision, node)) {
+                continue;
+            }
+            if (decision.event() instanceof NodeEvent.NodeSuspected suspected && suspected.incarnation().equals(incarnation)) {
+                silence.clear();
+                silence.add(decision);
+            } else if (decision.event() instanceof NodeEvent.PromisesEnded ended && ended.incarnation().equals(incarnation)) {
+                silence.add(decision);
+            }
+        }
+        return silence;
     }
 
     private List<Decision> untilWell(Decision from, String guest) {

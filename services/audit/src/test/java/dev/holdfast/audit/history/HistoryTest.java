@@ -252,8 +252,8 @@ class HistoryTest {
                 full.subject(),
                 full.decision(),
                 full.chain().stream()
-                        .map(told ->
-                                new Told(told.entry(), told.at(), told.decision(), told.profile(), null, told.input()))
+                        .map(told -> new Told(
+                                told.entry(), told.at(), told.decision(), told.profile(), null, told.input(), null))
                         .toList(),
                 full.refused(),
                 full.standing()));

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
                     + "heartbeats continues as recorded.",
             "- BY is the time from the recorded fencing, or the end of the silence, to the simulated one.",
             "- A lease counts as lost if a heartbeat was sent more than one lease after the last "
-                    + "acknowledged one. A lease that expired and was renewed between two heartbeats is not detected.",
+                    + "acknowledged one and after the last promise. A lease that expired and was renewed between two heartbeats is not detected.",
             "- Times come from the wall clocks of the nodes that wrote the records.",
         },
         footer = {

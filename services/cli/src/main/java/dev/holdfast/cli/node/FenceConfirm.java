@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
             "Confirm that a node is powered off, so that its guests can start elsewhere.",
             "The node counts as fenced at once. Use this only if you have seen that it has no power. "
                     + "A node that is still on may write to data that its guests use.",
+            "It is refused while the node sends heartbeats, or another guard hears its guard.",
         },
         footer = "  ./holdfast fence confirm a --why 'power cable pulled'")
 final class FenceConfirm extends ChangingVerb {

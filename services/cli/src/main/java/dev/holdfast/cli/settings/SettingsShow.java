@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
         description = {
             "Show the current settings and the timing that each node last reported.",
             "",
-            "  silenceUntilFenced    time without a heartbeat until a node is fenced: T = lease + wd + margin",
+            "  silenceUntilFenced    time without a sign of life until a node is fenced: T = lease + wd + margin",
             "  witnessedUntilFenced  T plus the worst clock drift (rho); two other nodes must measure this much silence",
-            "  toleratedLogStall     how long Kafka may stall before healthy nodes lose their leases",
+            "  toleratedLogStall     how long Kafka may stall before only promises keep the leases",
             "  patience              with power fencing, the silence after which a suspect node loses its power; see 'fence list'",
             "  runs                  the timing that a node uses; fencing uses the longest it reported since it joined",
         },

@@ -28,6 +28,7 @@ import dev.holdfast.view.overview.PastOverview;
 import dev.holdfast.view.overview.ScrubLines;
 import dev.holdfast.view.overview.StatusFields;
 import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Option;
             "  POOL         the state of the disk or ZFS pool of the node's volumes, and how much of it is used",
             "  BACKUP       the age of the data in the newest backup, and when a test restore last passed",
             "",
+            "A guest on promises runs while its node sends no heartbeats. If the log stands still, the nodes are asked which do.",
             "Ages come from the log. Only those of backups use this machine's clock.",
             "For monitoring, use --short. It exits with 0 if all is well, 1 if there is a problem, and 3 if the cluster does not answer.",
         },
@@ -87,15 +89,18 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
             if (failure.exitCode() != ExitCode.NO_ANSWER) {
                 throw failure;
             }
+            PromisedGuests promised = PromisedGuests.ask(config);
+            String message = failure.getMessage() + promised.says().map(says -> ". " + says).orElse("");
             if (isShort) {
-                String headline = "NOT WELL: " + failure.getMessage() + ".";
-                screen().result(headline, Fields.of("name", config.name()).and("well", false).and("headline", headline));
+                String headline = "NOT WELL: " + message + ".";
+                screen().result(headline, Fields.of("name", config.name()).and("well", false).and("headline", headline)
+                        .and("onPromises", promised.guests()));
                 return ExitCode.NO_ANSWER;
             }
             if (config.reach() instanceof Net) {
                 showPower(cluster());
             }
-            throw failure;
+            throw Failure.noAnswer(message);
         }
     }
 

@@ -90,7 +90,7 @@ public final class Acts {
             case COPIES -> Stream.of(Act.RESUME);
             case BACKUP -> Stream.of(Act.BACK_UP, Act.PROVE);
             case NODE -> Stream.of(Act.MAINTENANCE_OFF, Act.CONFIRM_OFF);
-            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING, READINESS, PLAN -> Stream.empty();
+            case LOG, MAJORITY, GUARD, POOL, DISK, CLOCK, FENCING, READINESS, PLAN, PROMISES, PATHS -> Stream.empty();
         };
         return buttons(
                 reading,
@@ -103,8 +103,8 @@ public final class Acts {
     public static Subject subjectOf(Finding finding) {
         return switch (finding.area()) {
             case GUEST, COPIES, BACKUP, READINESS -> Subject.guest(finding.subject());
-            case NODE, GUARD, POOL, DISK, CLOCK, FENCING -> Subject.node(finding.subject());
-            case LOG, MAJORITY, PLAN -> Subject.CLUSTER;
+            case NODE, GUARD, POOL, DISK, CLOCK, FENCING, PROMISES -> Subject.node(finding.subject());
+            case LOG, MAJORITY, PLAN, PATHS -> Subject.CLUSTER;
         };
     }
 

@@ -4,8 +4,10 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.LogAge;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -26,7 +28,8 @@ public final class AvailableActions {
                 && overview.state().settings() != null
                 && ClusterHealth.isCurrent(overview.state(), overview.age())
                 && overview.undecided()
-                                .compareTo(overview.state().settings().timing().lease())
+                                .compareTo(
+                                        LogAge.limit(overview.state().settings().timing()))
                         < 0;
     }
 
@@ -50,7 +53,10 @@ public final class AvailableActions {
                 GuestState guest = state.guests().get(intent.name());
                 yield !guest.removing() && fits(intent.act(), guest);
             }
-            case MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> fits(intent.act(), state.node(intent.name()));
+            case MAINTENANCE_ON, MAINTENANCE_OFF -> fits(intent.act(), state.node(intent.name()));
+            case CONFIRM_OFF ->
+                fits(intent.act(), state.node(intent.name()))
+                        && PromiseRules.hearing(state, intent.name()).isEmpty();
             case CLAIM -> onIt.isEmpty();
             case RELEASE -> onIt.filter(person::equals).isPresent();
             case TAKE_OVER -> onIt.filter(other -> !other.equals(person)).isPresent();

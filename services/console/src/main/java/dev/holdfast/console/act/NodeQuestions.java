@@ -1,6 +1,7 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -13,6 +14,7 @@ import dev.holdfast.view.overview.Overview;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The questions before acts on a node. Each expects that {@link AvailableActions} offers its act. */
@@ -120,7 +122,10 @@ final class NodeQuestions {
             return "The log cannot prove that it is off: that takes " + Majority.WITNESSES + " other live voters.";
         }
         Duration limit = node.silence().plus(state.settings().timing().margin());
-        return silent.filter(age -> age.compareTo(limit) < 0)
+        // Its guard may have outlived its heartbeats.
+        Duration promised = Objects.requireNonNullElse(OnPromises.lasted(state, node), Duration.ZERO);
+        return silent.map(age -> age.minus(promised))
+                .filter(age -> age.compareTo(limit) < 0)
                 .map(age -> "You can wait: the log proves by itself that it is off in about "
                         + Span.of(limit.minus(age)) + ".")
                 .orElse("You can wait: the log proves by itself that it is off once " + Majority.WITNESSES

@@ -1,9 +1,12 @@
 package dev.holdfast.console.live;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Wording;
+import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -33,10 +36,14 @@ public final class LiveCluster implements Readings, AutoCloseable {
     private final LiveState state = new LiveState(System::nanoTime, InstantSource.system());
     private final Thread thread =
             Thread.ofPlatform().name("live-cluster").daemon().unstarted(this::run);
+    private final Thread guards =
+            Thread.ofPlatform().name("live-cluster-guards").daemon().unstarted(this::askGuards);
+    private volatile ClusterConfig newestConfig;
     private volatile boolean closed;
 
     private LiveCluster(ClusterConfig config, Supplier<ClusterAccess> connect) {
         this.config = config;
+        this.newestConfig = config;
         this.connect = connect;
     }
 
@@ -44,6 +51,7 @@ public final class LiveCluster implements Readings, AutoCloseable {
     public static LiveCluster follow(ClusterConfig config, Supplier<ClusterAccess> connect) {
         LiveCluster live = new LiveCluster(config, connect);
         live.thread.start();
+        live.guards.start();
         return live;
     }
 
@@ -74,12 +82,30 @@ public final class LiveCluster implements Readings, AutoCloseable {
         }
     }
 
+    /** Without heartbeats only the guards know which guests run. */
+    private void askGuards() {
+        try {
+            while (!closed) {
+                Thread.sleep(RETRY);
+                if (!state.isHeardAfter(System.nanoTime() - BeatTail.WATCHED.toNanos())) {
+                    ClusterSettings settings = state.snapshot()
+                            .map(read -> read.state().settings())
+                            .orElse(null);
+                    state.report(PromisedGuests.ask(SideReader.withAddedNodes(newestConfig, settings)));
+                }
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Returns when the log has been silent for too long. */
     private void read(ClusterAccess access) {
         if (!access.cluster().clusterId().equals(config.clusterId())) {
             throw Failure.failed("the file cluster.yaml now describes another cluster, with the id "
                     + access.cluster().clusterId() + ". Restart the console to show that one");
         }
+        newestConfig = access.cluster();
         Thread side = Thread.ofPlatform().name("live-cluster-side").daemon().start(new SideReader(state, access));
         try (LogReader reader = new LogReader(access)) {
             long busyAt = System.nanoTime();
@@ -133,6 +159,7 @@ public final class LiveCluster implements Readings, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        guards.interrupt();
         thread.interrupt();
         try {
             thread.join(CLOSE_WITHIN);

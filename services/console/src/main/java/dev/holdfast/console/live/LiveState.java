@@ -7,6 +7,7 @@ import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.overview.Versions;
 import dev.holdfast.view.read.BeatTail;
 import dev.holdfast.view.read.LastOutages.Outage;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,6 +33,9 @@ final class LiveState implements Readings {
     /** Nodes are asked every few seconds. An older answer may be of a process that has ended. */
     private static final Duration VERSIONS_HOLD = Duration.ofSeconds(10);
 
+    /** A round of questions to the guards takes up to 3 s. */
+    private static final Duration PROMISES_HOLD = Duration.ofSeconds(5);
+
     private final LongSupplier nanos;
     private final InstantSource wall;
     private final HeartbeatWatch watch = new HeartbeatWatch();
@@ -45,6 +49,10 @@ final class LiveState implements Readings {
     private volatile Map<String, Outage> measured = Map.of();
 
     private volatile Asked asked = new Asked(Versions.UNKNOWN, 0);
+
+    private volatile Promised promised = new Promised(PromisedGuests.NONE, 0);
+
+    private record Promised(PromisedGuests guests, long at) {}
 
     private record Asked(Versions versions, long at) {}
 
@@ -125,6 +133,18 @@ final class LiveState implements Readings {
         asked = new Asked(versions, nanos.getAsLong());
     }
 
+    void report(PromisedGuests guests) {
+        promised = new Promised(guests, nanos.getAsLong());
+    }
+
+    /** An answer counts for a moment, and until the next heartbeat. */
+    private PromisedGuests promised(long now) {
+        Promised last = promised;
+        return now - last.at() < PROMISES_HOLD.toNanos() && !isHeardAfter(last.at())
+                ? last.guests()
+                : PromisedGuests.NONE;
+    }
+
     /** Outages with how long each guest was silent. */
     void measure(Map<String, Outage> outages) {
         measured = Map.copyOf(outages);
@@ -139,7 +159,8 @@ final class LiveState implements Readings {
         long now = nanos.getAsLong();
         Instant at = wall.instant();
         if (last == null || findings == null && now - last.firstAt() < FIRST_WAIT.toNanos()) {
-            return new Reading(at, null, List.of(), problem.isEmpty() ? Reading.STARTING : problem);
+            return new Reading(
+                    at, null, List.of(), problem.isEmpty() ? Reading.STARTING : problem, Secrets.NONE, promised(now));
         }
         LogFold.Snapshot read = last.snapshot();
         Duration age = last.freshAt().isPresent()
@@ -154,9 +175,15 @@ final class LiveState implements Readings {
                 outages(read),
                 read.recent().failures(),
                 findings == null ? List.of() : findings,
-                now - answers.at() < VERSIONS_HOLD.toNanos() ? answers.versions() : Versions.UNKNOWN);
+                now - answers.at() < VERSIONS_HOLD.toNanos() ? answers.versions() : Versions.UNKNOWN,
+                PromisedGuests.NONE);
         return new Reading(
-                at, overview, read.recent().events(), problem.isEmpty() && isSilent ? SILENT : problem, last.secrets());
+                at,
+                overview,
+                read.recent().events(),
+                problem.isEmpty() && isSilent ? SILENT : problem,
+                last.secrets(),
+                promised(now));
     }
 
     private Map<String, Outage> outages(LogFold.Snapshot read) {

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Instant;
 import java.util.List;
 
@@ -15,8 +16,15 @@ import java.util.List;
  * @param events the newest decisions and commands, newest first
  * @param problem why the log is not being read, as a sentence; empty while it is
  * @param secrets of all guests that are known, also of those removed or changed since
+ * @param promised what the guards have just said; they are asked only while no heartbeat arrives
  */
-public record Reading(Instant at, Overview overview, List<Occurrence> events, String problem, Secrets secrets) {
+public record Reading(
+        Instant at,
+        Overview overview,
+        List<Occurrence> events,
+        String problem,
+        Secrets secrets,
+        PromisedGuests promised) {
 
     /** The problem until the log has been read for the first time, unless something fails. */
     public static final String STARTING = "The console is reading the log.";
@@ -32,7 +40,8 @@ public record Reading(Instant at, Overview overview, List<Occurrence> events, St
                 overview,
                 events,
                 problem,
-                overview == null ? Secrets.NONE : Secrets.NONE.with(decisions(events), overview.state()));
+                overview == null ? Secrets.NONE : Secrets.NONE.with(decisions(events), overview.state()),
+                PromisedGuests.NONE);
     }
 
     /** The decisions among the events, oldest first. */

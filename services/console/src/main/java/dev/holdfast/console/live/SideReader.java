@@ -55,7 +55,8 @@ final class SideReader implements Runnable {
 
     private void round(LogFold.Snapshot snapshot) throws InterruptedException {
         try {
-            ClusterConfig config = withAddedNodes(snapshot.state().settings());
+            ClusterConfig config =
+                    withAddedNodes(access.cluster(), snapshot.state().settings());
             CompletableFuture<Versions> asked =
                     CompletableFuture.supplyAsync(() -> Versions.ask(config), Thread::startVirtualThread);
             List<Finding> findings = askNodes(config);
@@ -79,11 +80,11 @@ final class SideReader implements Runnable {
         return state.isHeardAfter(begun);
     }
 
-    private ClusterConfig withAddedNodes(ClusterSettings settings) {
+    static ClusterConfig withAddedNodes(ClusterConfig config, ClusterSettings settings) {
         try {
-            return settings == null ? access.cluster() : access.cluster().with(settings.nonVoters());
+            return settings == null ? config : config.with(settings.nonVoters());
         } catch (InvalidConfig unusable) {
-            return access.cluster();
+            return config;
         }
     }
 

@@ -9,6 +9,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.FenceFindings;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -73,6 +74,7 @@ public record Fact(String name, String value) {
     static List<Fact> of(NodeState node) {
         return present(
                 new Fact("guard", node.guardKind()),
+                new Fact("network paths", node.isLive() && node.guard() != null ? paths(node.guard()) : ""),
                 new Fact("fence levels", levels(node)),
                 new Fact(
                         "incarnation",
@@ -128,6 +130,15 @@ public record Fact(String name, String value) {
                                         : " on " + card.bridge())
                                 + (card.vlan() == null ? "" : ", VLAN " + card.vlan()))));
         return facts;
+    }
+
+    private static String paths(GuardReport guard) {
+        return guard.paths().entrySet().stream()
+                .map(peer -> peer.getValue().working() + " to " + peer.getKey()
+                        + (peer.getValue().lost().isEmpty()
+                                ? ""
+                                : " (lost: " + String.join(", ", peer.getValue().lost()) + ")"))
+                .collect(Collectors.joining(", "));
     }
 
     private static String levels(NodeState node) {

@@ -33,6 +33,8 @@ public record GuestRow(
         String lastOutage,
         BackupLine backup) {
 
+    private static final State ON_PROMISES = new State("warn", "runs on promises", "ran on promises");
+
     /**
      * The newest snapshot on another node.
      *
@@ -53,7 +55,9 @@ public record GuestRow(
         LastOutages.Outage outage = overview.lastOutages().get(guest.name());
         return new GuestRow(
                 guest.name(),
-                state(guest, situation).in(situation),
+                situation.promised().guests().contains(guest.name())
+                        ? ON_PROMISES
+                        : state(guest, situation).in(situation),
                 node,
                 guest.phase() instanceof GuestPhase.Running,
                 copies,
@@ -92,6 +96,9 @@ public record GuestRow(
     private static State state(GuestState guest, Situation situation) {
         if (answers(situation.overview(), guest)) {
             return new State("ok", guest.openMigration().isPresent() ? "answers, migrating" : "answers", "answered");
+        }
+        if (situation.overview().isOnPromises(guest)) {
+            return ON_PROMISES;
         }
         boolean fails = situation.findings(guest.name()).stream()
                 .anyMatch(found -> found.area() == Finding.Area.GUEST && found.fails());

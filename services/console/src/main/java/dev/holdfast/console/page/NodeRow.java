@@ -31,6 +31,8 @@ public record NodeRow(
         PoolHealth pool,
         String version) {
 
+    private static final State ON_PROMISES = State.of("warn", "on promises");
+
     static NodeRow of(NodeState node, Situation situation) {
         Overview overview = situation.overview();
         PoolHealth pool = NodeLines.newest(overview, node);
@@ -44,7 +46,9 @@ public record NodeRow(
                         .map(_ -> Duration.ZERO));
         return new NodeRow(
                 node.name(),
-                state(node).in(situation),
+                situation.promised().byNode().containsKey(node.name())
+                        ? ON_PROMISES
+                        : state(overview, node).in(situation),
                 node.isLive(),
                 Stream.of(votes ? null : "no voter", PowerWords.now(node), node.whyNoGuests())
                         .filter(Objects::nonNull)
@@ -57,11 +61,11 @@ public record NodeRow(
                 overview.versions().of(node.name()));
     }
 
-    private static State state(NodeState node) {
+    private static State state(Overview overview, NodeState node) {
         return switch (node.liveness()) {
             case LIVE -> State.of(node.whyNoGuests() == null && node.hasGuard() ? "ok" : "warn", "live");
             case ABSENT -> new State("off", "has not joined", "had not joined");
-            case SUSPECT -> State.of("warn", "silent");
+            case SUSPECT -> overview.isOnPromises(node) ? ON_PROMISES : State.of("warn", "silent");
             case LAPSED -> new State("bad", "lost its lease", "had lost its lease");
             case STOPPED -> State.of("off", "stopped");
             case FENCED -> State.of("bad", "fenced");

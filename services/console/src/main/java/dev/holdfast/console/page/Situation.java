@@ -7,20 +7,22 @@ import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.health.LogAge;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.backup.BackupLines;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster as all pages show it at one moment, now or in the past. Immutable, so that streams can share it. */
 public final class Situation {
@@ -68,7 +70,8 @@ public final class Situation {
     static Situation of(Moment moment, Secrets present) {
         Secrets secrets = present.with(
                 Reading.decisions(moment.events()), moment.overview().state());
-        return new Situation(new Reading(moment.at(), moment.overview(), moment.events(), "", secrets), true);
+        return new Situation(
+                new Reading(moment.at(), moment.overview(), moment.events(), "", secrets, PromisedGuests.NONE), true);
     }
 
     private static Old old(Reading reading) {
@@ -84,8 +87,7 @@ public final class Situation {
             return Old.PROBLEM;
         }
         ClusterSettings settings = overview.state().settings();
-        return settings != null
-                        && overview.undecided().compareTo(settings.timing().lease()) >= 0
+        return settings != null && overview.undecided().compareTo(LogAge.limit(settings.timing())) >= 0
                 ? Old.DECISIONS
                 : null;
     }
@@ -111,9 +113,17 @@ public final class Situation {
         return isRead() ? reading.overview().age() : null;
     }
 
-    /** Empty unless nodes run different versions now. */
-    public Optional<Notice> versionNotice() {
-        return overview.versions().notice();
+    /** Of versions and network paths, as they are now. */
+    public List<Notice> nodeNotices() {
+        return Stream.concat(
+                        overview.versions().notice().stream(),
+                        overview.promiseNotice().filter(_ -> !isOld() && !past).stream())
+                .toList();
+    }
+
+    /** What the guards say now; nothing unless the log is old. */
+    public PromisedGuests promised() {
+        return isOld() ? reading.promised() : PromisedGuests.NONE;
     }
 
     /** What an empty list says: that text, unless nothing has been read. */

@@ -76,11 +76,14 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         Duration age = situation.old() == Situation.Old.DECISIONS
                 ? situation.counted(reading.overview().undecided())
                 : situation.logAge();
+        Optional<String> promised = situation.promised().says();
         return new Verdict(
                 "unknown",
                 situation.old().name().toLowerCase(Locale.ROOT),
-                "Not known: " + sentence + ".",
-                problem,
+                situation.promised().guests().isEmpty()
+                        ? "Not known: " + sentence + "."
+                        : "The log stands still, and guests run on promises.",
+                promised.map(says -> says + ". ").orElse("") + problem,
                 age == null ? null : situation.at().minus(age),
                 null);
     }
@@ -89,7 +92,10 @@ public record Verdict(String tone, String old, String sentence, String detail, I
         Overview overview = situation.overview();
         List<GuestState> wanted = overview.guests().stream()
                 .filter(guest -> guest.requested() == RequestedState.STARTED && !guest.removing())
+                .filter(guest -> !overview.isOnPromises(guest))
                 .toList();
+        long promised =
+                overview.guests().stream().filter(overview::isOnPromises).count();
         long answering = wanted.stream()
                 .filter(guest -> GuestRow.answers(overview, guest))
                 .count();
@@ -101,6 +107,7 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                         ? ""
                         : answering + " of " + wanted.size()
                                 + (wanted.size() == 1 ? " guest answers. " : " guests answer. "))
+                + (promised == 0 ? "" : promised + (promised == 1 ? " guest runs" : " guests run") + " on promises. ")
                 + live + " of " + overview.nodes().size() + " nodes are live.";
     }
 

@@ -58,9 +58,18 @@ public record Summary(String name, String clusterId, String problem, Duration ag
         return new Summary(
                 config.name(),
                 config.clusterId(),
-                shown(reading.problem(), secrets),
+                shown(problem(reading), secrets),
                 overview == null ? null : overview.age(),
                 overview == null ? null : facts(overview, secrets));
+    }
+
+    private static String problem(Reading reading) {
+        return reading.promised()
+                        .says()
+                        .filter(_ -> !reading.problem().isEmpty())
+                        .map(says -> says + ". ")
+                        .orElse("")
+                + reading.problem();
     }
 
     /** Of a site of which nothing is known. */

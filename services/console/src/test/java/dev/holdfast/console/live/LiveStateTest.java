@@ -29,6 +29,7 @@ import dev.holdfast.simulator.scenario.Setting;
 import dev.holdfast.view.overview.Versions;
 import dev.holdfast.view.read.LastOutages.Outage;
 import dev.holdfast.view.read.Occurrence;
+import dev.holdfast.view.read.PromisedGuests;
 import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,6 +108,20 @@ class LiveStateTest {
         time = time.plusSeconds(10);
         beats(4);
         assertThat(live.now().overview().versions().of("a")).isNull();
+    }
+
+    @Test
+    void whatGuardsSayCountsForAMomentAndUntilTheNextHeartbeat() {
+        PromisedGuests promised = new PromisedGuests(Map.of("a", List.of("db")), List.of());
+        follow();
+        live.report(promised);
+        assertThat(live.now().promised()).isEqualTo(promised);
+        time = time.plusSeconds(5);
+        assertThat(live.now().promised()).isEqualTo(PromisedGuests.NONE);
+
+        live.report(promised);
+        beats(4);
+        assertThat(live.now().promised()).isEqualTo(PromisedGuests.NONE);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.browser.Tab;
+import dev.holdfast.view.read.PromisedGuests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ class ManyGuestsIT {
                 many.overview(),
                 many.events(),
                 "",
-                many.secrets());
+                many.secrets(),
+                PromisedGuests.NONE);
         try (Server server = Server.bind(
                         TestServer.LOOPBACK,
                         Optional.empty(),

@@ -83,6 +83,17 @@ public final class SampleReadings {
         return RUN.get("lost");
     }
 
+    /** Node a cannot reach the log since 10 s, and billing runs there on promises. */
+    static Reading onPromises() {
+        Watcher watcher = new Watcher();
+        ScriptedRun run = new ScriptedRun(
+                Setting.of(List.of("a", "b", "c"), Timing.DEFAULT).withPromises(), watcher);
+        run.powerOnAll();
+        run.at(Duration.ofSeconds(5), new Action.Declare(spec("billing")));
+        run.at(Duration.ofSeconds(38), new Action.CutKafka("a"));
+        return watcher.at(run, 48);
+    }
+
     /** All was well 14 s ago, when the last heartbeat came. */
     public static Reading logStandsStill() {
         return aged(well(), Duration.ofSeconds(14), Duration.ZERO);

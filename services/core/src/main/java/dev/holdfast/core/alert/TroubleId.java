@@ -33,14 +33,20 @@ public record TroubleId(Kind kind, String name) {
         /** No other node could start a guest. */
         READINESS,
         /** A file system of a node fills or has failed. */
-        DISK
+        DISK,
+        /** The guard of a node gets too few promises. */
+        PROMISES,
+        /** A network path between two guards is lost. */
+        LOST_PATH,
+        /** Two guards have only one network path. */
+        ONE_PATH
     }
 
     /** What a person claims who works on it. */
     public Subject subject() {
         return switch (kind) {
-            case CLUSTER -> Subject.CLUSTER;
-            case NODE, GUARD, POOL, DISK, COPIES, FENCING -> Subject.node(name);
+            case CLUSTER, LOST_PATH, ONE_PATH -> Subject.CLUSTER;
+            case NODE, GUARD, POOL, DISK, COPIES, FENCING, PROMISES -> Subject.node(name);
             case GUEST, REPLICATION, BACKUP, READINESS ->
                 name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
@@ -58,6 +64,9 @@ public record TroubleId(Kind kind, String name) {
             case DISK -> "a disk of node " + name;
             case COPIES -> "the copies on node " + name;
             case FENCING -> "the power fencing of node " + name;
+            case PROMISES -> "the promises for node " + name;
+            case LOST_PATH -> "a network path";
+            case ONE_PATH -> "the single network path";
             case GUEST -> guest;
             case REPLICATION -> "the replication of " + guest;
             case READINESS -> "the failover of " + guest;

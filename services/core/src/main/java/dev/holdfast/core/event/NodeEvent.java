@@ -80,7 +80,7 @@ public sealed interface NodeEvent extends Event
     record PromisesEnded(String node, Incarnation incarnation, String reason) implements NodeEvent {
         @Override
         public String summary() {
-            return node + "/" + incarnation + " gets no more promises: " + reason;
+            return node + "/" + incarnation + " gets no more promises: " + reason + "; its guests end within a lease, and it is fenced";
         }
     }
 

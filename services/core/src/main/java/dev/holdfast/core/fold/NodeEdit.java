@@ -32,7 +32,7 @@ public final class NodeEdit {
     public long lastOffset;
     public long lastSeq;
     public long firstSeq;
-    Duration sentAt;
+    public Duration sentAt;
     public Duration silence;
     String guardKind;
     long settingsVersion;

@@ -1,6 +1,7 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.fold.NodeEdit;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
@@ -8,10 +9,12 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LogTimer;
+import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -33,6 +36,33 @@ public record BeatClocks(Function<String, Optional<Heartbeat>> newest) {
     /** How far a copy is behind a run of its guest; empty if it is null, or of an earlier run. */
     public Optional<Duration> age(Snapshot copy, Runner run) {
         return Optional.ofNullable(copy).filter(of -> of.epoch() == run.epoch()).flatMap(this::age);
+    }
+
+    /** The state with what the newest heartbeats say of the guards. The published one has that as of each node's last event. */
+    public ClusterState withGuards(ClusterState state) {
+        return withNewest(state, (edit, beat) -> edit.guard = beat.guard());
+    }
+
+    /** The same with the newest clocks and numbers too. Nothing may be decided on it: a live node's testimony stays old. */
+    public ClusterState current(ClusterState state) {
+        return withNewest(state, (edit, beat) -> {
+            edit.guard = beat.guard();
+            edit.lastSeq = beat.seq();
+            edit.sentAt = beat.sentAt();
+        });
+    }
+
+    private ClusterState withNewest(ClusterState state, BiConsumer<NodeEdit, Heartbeat> change) {
+        ClusterState next = state;
+        for (NodeState node : state.nodes().values()) {
+            Heartbeat beat = newest.apply(node.name()).orElse(null);
+            if (beat != null && beat.incarnation().equals(node.incarnation()) && beat.sentAt().compareTo(node.sentAt()) > 0) {
+                NodeEdit edit = new NodeEdit(node);
+                change.accept(edit, beat);
+                next = next.withNode(edit.done());
+            }
+        }
+        return next;
     }
 
     /** Log time up to the newest heartbeats. */

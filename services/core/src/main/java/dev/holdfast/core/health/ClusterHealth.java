@@ -18,7 +18,7 @@ import java.util.List;
  * Whether all is well, and what is not: the one answer of {@code status}, {@code doctor} and the nodes' {@code /health/cluster}.
  *
  * <pre>
- * heartbeats are older than a lease   only that is said: nothing that was read may be so any more
+ * heartbeats are older than a lease   only that is said, and what guards report: nothing that was read may be so any more
  * otherwise                           log, majority, guests, nodes, copies, readiness; what fails now comes first
  * </pre>
  *
@@ -49,7 +49,10 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         }
         Duration lease = state.settings().timing().lease();
         if (!isCurrent(state, facts.age())) {
-            return new ClusterHealth(false, List.of(outdated(facts.age(), lease)), "");
+            List<Finding> known = new ArrayList<>(facts.reported());
+            known.removeIf(finding -> finding.area() != Area.LOG);
+            known.add(outdated(facts.age(), lease, known.isEmpty()));
+            return new ClusterHealth(false, known, "");
         }
         List<Finding> findings = new ArrayList<>(facts.reported());
         log(facts, lease, findings);
@@ -63,6 +66,8 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         state.guests().values().forEach(guest -> findings.addAll(guests.of(guest)));
         state.settings().nodes().forEach(node -> node(state, state.node(node), findings));
         findings.addAll(ReadinessFindings.of(state));
+        findings.addAll(PromiseFindings.of(state));
+        PromiseFindings.onePath(state).filter(_ -> PromiseFindings.needTwoPaths(state)).ifPresent(findings::add);
         findings.sort(Comparator.comparing((Finding finding) -> finding.area() != Area.PLAN)
                 .thenComparing(finding -> !finding.fails()).thenComparing(Finding::area));
         long answering = state.guests().values().stream().filter(GuestFindings::answers).count();
@@ -74,7 +79,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
 
     /** Whether something that was read so long after the newest heartbeat may be called live; null if that is not known. */
     public static boolean isCurrent(ClusterState state, Duration age) {
-        return age != null && (state.settings() == null || age.compareTo(state.settings().timing().lease()) < 0);
+        return age != null && (state.settings() == null || age.compareTo(LogAge.limit(state.settings().timing())) < 0);
     }
 
     public boolean isWell() {
@@ -97,11 +102,11 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                 .toList();
     }
 
-    private static Finding outdated(Duration age, Duration lease) {
+    private static Finding outdated(Duration age, Duration lease, boolean isAllThatIsKnown) {
         return Finding.failure(Area.LOG, Finding.CLUSTER,
                 (age == null ? "No heartbeat arrives, and the time of the last one is unknown"
                         : "No heartbeat for " + rounded(age) + ", longer than a lease (" + DurationText.of(lease) + ")")
-                        + ": this data is old, and it is unknown which guests run now",
+                        + ": this data is old" + (isAllThatIsKnown ? ", and it is unknown which guests run now" : ""),
                 "bring nodes back, or ask from another machine; 'doctor' checks each node");
     }
 
@@ -109,10 +114,11 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         if (facts.age().compareTo(STANDS_STILL) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
                     "No heartbeat for " + rounded(facts.age()) + (facts.state().settings().disarmed() ? ""
+                            : PromiseFindings.coverAll(facts.state()) ? ": nothing restarts or fails over meanwhile"
                             : ": guests are killed if none arrives within a lease (" + DurationText.of(lease) + ")"),
                     "check again: a broker may be taking over"));
         }
-        if (facts.undecided().compareTo(lease) >= 0) {
+        if (facts.undecided().compareTo(LogAge.limit(facts.state().settings().timing())) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
                     "Nothing was decided for " + rounded(facts.undecided()) + ": no failover is possible",
                     "'doctor' shows which node decides; see logs/node.log there"));
@@ -149,10 +155,11 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         if (!node.isLive()) {
             int voters = state.settings().voters().size();
             boolean isLastSpare = state.isVoter(name) && state.liveVoters() == Majority.of(voters);
-            findings.add(Finding.warning(Area.NODE, name,
-                    "Node " + name + " " + standing(node.liveness())
-                            + (isLastSpare ? "; until it is back no other voter may fail" : ""),
-                    advice(node)));
+            String spare = isLastSpare ? "; until it is back no other voter may fail" : "";
+            findings.add(OnPromises.of(state, node)
+                    .map(promised -> promised.finding(!state.guestsOn(name).isEmpty(), spare))
+                    .orElseGet(() -> Finding.warning(
+                            Area.NODE, name, "Node " + name + " " + standing(node.liveness()) + spare, advice(node))));
         } else if (node.closed() != null) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
                     NodeFencing.of(node).closed() != null ? ""

@@ -41,7 +41,11 @@ public record Finding(Area area, String subject, boolean fails, String says, Str
         /** Whether another node could start a guest. */
         READINESS,
         /** Planned work, and the power of the hosts. */
-        PLAN
+        PLAN,
+        /** Whether the guests of a node would outlive the log. */
+        PROMISES,
+        /** The network paths between the guards. */
+        PATHS
     }
 
     public Finding {

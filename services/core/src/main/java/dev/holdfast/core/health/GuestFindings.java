@@ -98,7 +98,7 @@ public final class GuestFindings {
                     "it must answer within " + DurationText.of(within) + " of its start; if it needs longer, 'guest set " + name
                             + " probe.startWithin=10m' applies at once" + printed(name, failure)));
         } else if (guest.phase() instanceof GuestPhase.Running running) {
-            if (!facts.state().node(running.runner().node()).isLive()) {
+            if (!facts.state().node(running.runner().node()).isLive() && OnPromises.of(facts.state(), guest).isEmpty()) {
                 findings.add(failed(name, "ran on " + running.runner().node() + ", which is not live",
                         facts.state().node(running.runner().node()).isDisarmed()
                                 ? "it may well run on; if that node has no power, run 'fence confirm " + running.runner().node() + "'"

@@ -6,6 +6,7 @@ import dev.holdfast.alerts.QuorumWatch;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.NodeService;
+import dev.holdfast.node.endpoint.GuardQuestions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ExecutionException;
@@ -28,10 +29,9 @@ public final class VoterAlerts implements NodeService {
 
     private VoterAlerts(NodeConfig config, NodeFolder folder, Supplier<QuorumObservation> looks) {
         this.outbox = Outbox.of(folder);
-        this.thread = Thread.ofPlatform()
-                .daemon()
-                .name(name())
-                .unstarted(() -> run(new QuorumWatch(config.cluster().name(), config.node(), folder, outbox), looks));
+        QuorumWatch watch = new QuorumWatch(
+                config.cluster().name(), config.node(), folder, outbox, new GuardQuestions(config, folder)::answer);
+        this.thread = Thread.ofPlatform().daemon().name(name()).unstarted(() -> run(watch, looks));
     }
 
     /** Begins to watch at once. */

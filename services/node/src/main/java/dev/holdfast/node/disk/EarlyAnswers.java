@@ -2,7 +2,9 @@ package dev.holdfast.node.disk;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.cluster.wire.GuardAnswer;
 import dev.holdfast.heartbeat.BeatsFile;
+import dev.holdfast.node.endpoint.GuardQuestions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;
@@ -11,13 +13,15 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers on a port of a node until that is needed by its broker or its services: the other nodes ask which beats this one knows,
- * and people why it waits.
+ * and people why it waits and whether its guests run.
  *
  * <p>On the controller's port those of the other nodes speak Kafka's protocol: who does not ask by HTTP is let go after a second,
  * which the JDK's own server cannot do.
@@ -31,21 +35,25 @@ final class EarlyAnswers implements AutoCloseable {
 
     private final String node;
     private final BeatsFile beats;
+    private final Supplier<Optional<GuardAnswer>> guard;
     private final ServerSocket listening;
     private volatile String reason = "its broker is waiting for the brokers of other nodes";
 
-    private EarlyAnswers(String node, BeatsFile beats, ServerSocket listening) {
+    private EarlyAnswers(String node, BeatsFile beats, Supplier<Optional<GuardAnswer>> guard, ServerSocket listening) {
         this.node = node;
         this.beats = beats;
+        this.guard = guard;
         this.listening = listening;
     }
 
     /** @throws IOException if the port is in use */
     static EarlyAnswers open(NodeConfig config, NodeFolder folder, int port) throws IOException {
-        return open(config.node(), new BeatsFile(folder.machine()), new InetSocketAddress(config.address(), port));
+        return open(config.node(), new BeatsFile(folder.machine()), new GuardQuestions(config, folder)::answer,
+                new InetSocketAddress(config.address(), port));
     }
 
-    static EarlyAnswers open(String node, BeatsFile beats, InetSocketAddress address) throws IOException {
+    static EarlyAnswers open(String node, BeatsFile beats, Supplier<Optional<GuardAnswer>> guard, InetSocketAddress address)
+            throws IOException {
         ServerSocket listening = new ServerSocket();
         listening.setReuseAddress(true);
         try {
@@ -54,7 +62,7 @@ final class EarlyAnswers implements AutoCloseable {
             throw new IOException("it cannot listen on " + address.getHostString() + ", port " + address.getPort() + ": "
                     + refused.getMessage() + ". Does this machine have that address, and is the port free?", refused);
         }
-        EarlyAnswers answers = new EarlyAnswers(node, beats, listening);
+        EarlyAnswers answers = new EarlyAnswers(node, beats, guard, listening);
         Thread.ofPlatform().daemon().name("early-answers").start(answers::run);
         return answers;
     }
@@ -83,7 +91,10 @@ final class EarlyAnswers implements AutoCloseable {
     }
 
     private void answer(Socket asking) throws IOException {
-        switch (path(request(asking.getInputStream()))) {
+        String path = path(request(asking.getInputStream()));
+        Optional<GuardAnswer> guests = path.equals(GuardAnswer.PATH) ? guard.get() : Optional.empty();
+        switch (path) {
+            case String _ when guests.isPresent() -> write(asking, "200 OK", guests.get().text());
             case PeerBeats.PATH -> write(asking, "200 OK", beats.read().text());
             case "/live" -> write(asking, "200 OK", node + " is live\n");
             default -> write(asking, "503 Service Unavailable", node + " cannot start yet: " + reason + "\n");

@@ -6,13 +6,13 @@ import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.cluster.wire.SlowDisk;
 import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.message.PlainText;
-import dev.holdfast.core.plan.Disarming;
-import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.Progress;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.node.metrics.Tally;
@@ -30,6 +30,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,24 +86,27 @@ final class ClusterHealthEndpoint {
         if (cluster.isEmpty()) {
             return unavailable("NOT WELL: this node has not read the cluster's state yet.\n");
         }
-        ClusterState state = NodeChecks.aged(cluster.get().with(new Progress(-1, 0), watch.nodes(), watch.guests()), tally.clocks());
+        ClusterState state = tally.clocks().current(cluster.get().with(new Progress(-1, 0), watch.nodes(), watch.guests()));
         List<CopyStatus> copies = services.has(ServiceName.REPLICATION) ? volumes.get().copies() : List.of();
         List<SlowDisk> slow = SlowDisk.among(config.node(), disks.text(), state.settings().timing().slowDisk());
         Seen seen = new Seen(journal.undecided(), watch.unchanged(), watch.history().running(), watch.history().failures());
-        ClusterHealth health = health(state, agent.leaseMargin(), seen, copies, slow);
+        ClusterHealth health = health(state, OwnLease.of(agent, watch), seen, copies, slow);
         String text = text(health, state);
         return health.isWell() ? HttpResponse.ok(text) : unavailable(text);
     }
 
-    /** @param lease what is left of this node's: it tells how long ago the newest heartbeat was that the log took */
-    static ClusterHealth health(ClusterState state, Duration lease, Seen seen, List<CopyStatus> copies, List<SlowDisk> slow) {
-        Duration age = state.settings().timing().lease().minus(Disarming.usualMargin(state.settings(), lease));
+    /** @param lease this node's: it tells how long ago the newest heartbeat was that the log took */
+    static ClusterHealth health(ClusterState state, OwnLease lease, Seen seen, List<CopyStatus> copies, List<SlowDisk> slow) {
+        List<Finding> reported = new ArrayList<>(slow.stream().map(SlowDisk::finding).toList());
+        if (lease.promises().filter(PromiseStatus::onPromises).isPresent()) {
+            reported.add(new Finding(Finding.Area.LOG, Finding.CLUSTER, true,
+                    "The log takes no heartbeats of this node, and its guests run on promises", ""));
+        }
         Map<String, Map<String, Duration>> behind = new HashMap<>();
         copies.forEach(copy -> copy.age().or(() -> Optional.ofNullable(seen.running().get(copy.guest()))).ifPresent(
                 since -> behind.computeIfAbsent(copy.guest(), any -> new HashMap<>()).put(copy.target(), since)));
         return ClusterHealth.of(new HealthFacts(
-                state, age.isNegative() ? Duration.ZERO : age, seen.undecided(), behind, seen.failures(), seen.unchanged(), null,
-                slow.stream().map(SlowDisk::finding).toList()));
+                state, lease.logAge(), seen.undecided(), behind, seen.failures(), seen.unchanged(), null, reported));
     }
 
     /** The sentence, and below it one for each thing that is not well. Anybody may ask, and a guest's error may repeat a secret. */

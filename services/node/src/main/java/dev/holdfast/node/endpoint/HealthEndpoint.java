@@ -1,6 +1,7 @@
 package dev.holdfast.node.endpoint;
 
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.service.IdsFirst;
 import dev.holdfast.node.service.NodeServices;
@@ -23,21 +24,24 @@ final class HealthEndpoint {
     private final PoolWatch pool;
     private final IdsFirst ids;
     private final NodeServices.OwnBroker broker;
+    private final DecisionWatch watch;
 
-    HealthEndpoint(NodeConfig config, Agent agent, PoolWatch pool, IdsFirst ids, NodeServices.OwnBroker broker) {
+    HealthEndpoint(NodeConfig config, Agent agent, PoolWatch pool, IdsFirst ids, NodeServices.OwnBroker broker, DecisionWatch watch) {
         this.config = config;
         this.agent = agent;
         this.pool = pool;
         this.ids = ids;
         this.broker = broker;
+        this.watch = watch;
     }
 
     @Get(produces = MediaType.TEXT_PLAIN)
     HttpResponse<String> health() {
         String who = config.node() + agent.incarnation().map(incarnation -> "/" + incarnation).orElse("");
+        Optional<String> whyNoGuests = OwnLease.of(agent, watch).whyNoGuests();
         Optional<String> brokerDown = broker.trouble();
         if (brokerDown.isPresent()) {
-            return unavailable(who + ": " + brokerDown.get());
+            return unavailable(who + ": " + brokerDown.get() + whyNoGuests.map(why -> "\n" + who + " " + why).orElse(""));
         }
         Optional<String> whyNot = agent.refusal().or(ids::whyWaiting);
         if (whyNot.isPresent()) {
@@ -45,9 +49,9 @@ final class HealthEndpoint {
         }
         // Whether guests come to it in spite of its pool is the cluster's decision, not this node's.
         String storage = pool.newest() == null ? "" : "; " + PoolWatch.sentence(pool.newest());
-        return agent.takesGuests()
-                ? HttpResponse.ok(who + " holds its lease and takes guests" + storage + "\n")
-                : unavailable(who + " holds no lease, or its guard is not armed");
+        return whyNoGuests
+                .map(why -> unavailable(who + " " + why))
+                .orElseGet(() -> HttpResponse.ok(who + " holds its lease and takes guests" + storage + "\n"));
     }
 
     private static HttpResponse<String> unavailable(String reason) {

@@ -48,7 +48,7 @@ final class ProbeEndpoint {
     private Standing standing() {
         // Where nobody beats, the lease is somebody else's.
         return new Standing(
-                agent.flatMap(Agent::refusal).or(ids::whyWaiting), agent.map(Agent::takesGuests).orElse(true),
+                agent.flatMap(Agent::refusal).or(ids::whyWaiting), agent.flatMap(beating -> OwnLease.of(beating, watch).whyNoGuests()),
                 followers.idle(), watch.lag(),
                 agent.map(Agent::isBroken).orElse(false), watch.isStuck());
     }

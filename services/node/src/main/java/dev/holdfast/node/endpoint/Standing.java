@@ -10,14 +10,14 @@ import java.util.OptionalLong;
  * <p>A node without a lease is live: it may be cut off, or wait for the other nodes, and a restart helps against neither.
  *
  * @param refusal why it must not begin an incarnation; empty if it may
- * @param takesGuests holds its lease, and its guard is armed
+ * @param noLease as {@link OwnLease#whyNoGuests}
  * @param idle a service of this process that works for no incarnation; empty if all do
  * @param lag records of the log that it has not read yet; empty if that is not known
  * @param agentBroken its agent has ended by itself
  * @param readerStuck what reads the log's decisions has not come round
  */
 record Standing(
-        Optional<String> refusal, boolean takesGuests, Optional<String> idle, OptionalLong lag, boolean agentBroken,
+        Optional<String> refusal, Optional<String> noLease, Optional<String> idle, OptionalLong lag, boolean agentBroken,
         boolean readerStuck) {
 
     /** Why only a restart can help; empty while it is live. */
@@ -38,8 +38,8 @@ record Standing(
         if (whyNotLive().isPresent()) {
             return whyNotLive();
         }
-        if (!takesGuests) {
-            return Optional.of("it holds no lease, or its guard is not armed");
+        if (noLease.isPresent()) {
+            return Optional.of("it " + noLease.get());
         }
         if (idle.isPresent()) {
             return Optional.of("its " + idle.get() + " waits for an incarnation");

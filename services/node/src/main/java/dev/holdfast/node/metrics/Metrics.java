@@ -3,10 +3,13 @@ package dev.holdfast.node.metrics;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.health.GuestFindings;
+import dev.holdfast.core.health.LogAge;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
@@ -17,6 +20,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
 import dev.holdfast.core.volume.CopyCheck;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -54,7 +58,7 @@ public final class Metrics implements AutoCloseable {
      * What one scrape finds. Cluster, nodes and guests are as the log says.
      *
      * @param beats whether this process beats. If not, another one of the node tells of lease, guard, cluster and pool
-     * @param leaseMargin what is left of the lease; zero if it is not held
+     * @param leaseMargin what is left of the lease by the log; zero if it is not held
      * @param guardMargin what is left until the guard kills; zero if it is not armed
      * @param decides whether the decision maker's task is at work here
      * @param copies of the guests that run here
@@ -63,11 +67,12 @@ public final class Metrics implements AutoCloseable {
      * @param certificates when the certificate of each of the node's services ends; empty without access control
      * @param logDisk empty if this node keeps no part of the log, or its disk was not looked at yet
      * @param lag records by which what was read of the log is behind its end; empty if that is not known
+     * @param promises empty unless the guard is armed and exchanges promises
      */
     public record Sample(
             boolean beats, Duration leaseMargin, Duration guardMargin, boolean decides, List<CopyStatus> copies, PoolHealth pool,
             Optional<ClusterView> cluster, Collection<NodeState> nodes, Collection<GuestState> guests,
-            Map<String, Instant> certificates, Optional<LogDiskRoom> logDisk, OptionalLong lag) {}
+            Map<String, Instant> certificates, Optional<LogDiskRoom> logDisk, OptionalLong lag, Optional<PromiseStatus> promises) {}
 
     private final PrometheusMeterRegistry registry;
     private final String node;
@@ -99,6 +104,7 @@ public final class Metrics implements AutoCloseable {
         Sample sample = samples.get();
         if (sample.beats()) {
             own(sample);
+            promises(sample);
             cluster(sample);
             readiness(sample);
             protection(sample);
@@ -116,16 +122,47 @@ public final class Metrics implements AutoCloseable {
 
     private void own(Sample sample) {
         Duration lease = sample.leaseMargin();
-        one("holdfast_lease_margin_seconds", "Time left on this node's lease; 0 if it holds none.", seconds(lease));
+        one("holdfast_lease_margin_seconds", "Time left on this node's lease by the log; 0 if it holds none.", seconds(lease));
         one("holdfast_guard_margin_seconds",
-                "Time left until the guard kills all guests unless it is fed; 0 if it is not armed.",
-                seconds(sample.guardMargin()));
+                "Time left until the guard kills all guests unless the log or a promise renews the lease; 0 if it is not armed.",
+                seconds(sample.promises().map(PromiseStatus::left).orElse(sample.guardMargin())));
         boolean majority = sample.cluster().map(view -> !view.suspended()).orElse(false);
         // What was read last says nothing of a log that does not answer any more: the lease does.
         one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
-                flag(majority && Disarming.usualMargin(sample.cluster().get().settings(), lease).isPositive()));
+                flag(majority && (Disarming.usualMargin(sample.cluster().get().settings(), lease).isPositive() || isInHiccup(sample))));
         one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
                 flag(sample.cluster().map(view -> view.frozen() != null).orElse(false)));
+    }
+
+    private static boolean isInHiccup(Sample sample) {
+        return sample.promises().filter(status -> LogAge.isHiccup(sample.cluster().get().settings(), status.unacknowledged())).isPresent();
+    }
+
+    private void promises(Sample sample) {
+        Optional<GuardReport> report = sample.promises().map(PromiseStatus::report);
+        one("holdfast_on_promises", "1 if the log takes no heartbeats of this node, and promises keep its guests running.",
+                flag(sample.promises().filter(PromiseStatus::onPromises).isPresent()));
+        gauge("holdfast_promised", "1 if enough voters promise that this node's guests would outlive the log.",
+                report.map(own -> Map.of(Tags.of("node", node), flag(own.covered()))).orElse(Map.of()));
+        Map<Tags, Integer> working = new HashMap<>();
+        Map<Tags, Integer> lost = new HashMap<>();
+        report.ifPresent(own -> own.paths().forEach((peer, paths) -> {
+            working.put(Tags.of("node", node, "peer", peer), paths.working());
+            lost.put(Tags.of("node", node, "peer", peer), paths.lost().size());
+        }));
+        gauge("holdfast_paths_working", "Network paths on which the guard of that voter answers.", working);
+        gauge("holdfast_paths_lost", "Network paths on which the guard of that voter has answered before, and does not now.", lost);
+        Map<Tags, Double> silent = new HashMap<>();
+        state(sample, List.of()).map(tally.clocks()::current).ifPresent(state -> state.nodes().values().forEach(each ->
+                silent.put(Tags.of("node", each.name()), flag(OnPromises.of(state, each).isPresent()))));
+        gauge("holdfast_node_on_promises", "1 if the log says that the node is silent while other guards hear its guard.", silent);
+    }
+
+    private static Optional<ClusterState> state(Sample sample, Collection<GuestState> guests) {
+        return sample.cluster().map(cluster -> cluster.with(
+                new Progress(-1, 0),
+                sample.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
+                guests.stream().collect(Collectors.toMap(GuestState::name, each -> each))));
     }
 
     private void task(Sample sample) {
@@ -186,10 +223,7 @@ public final class Metrics implements AutoCloseable {
     private void readiness(Sample sample) {
         Map<Tags, Integer> gaps = new HashMap<>();
         if (sample.cluster().isPresent() && sample.nodes().stream().anyMatch(each -> each.readiness() != null)) {
-            ClusterState state = sample.cluster().get().with(
-                    new Progress(-1, 0),
-                    sample.nodes().stream().collect(Collectors.toMap(NodeState::name, each -> each)),
-                    sample.guests().stream().collect(Collectors.toMap(GuestState::name, each -> each)));
+            ClusterState state = state(sample, sample.guests()).orElseThrow();
             state.guests().keySet().forEach(guest -> gaps.put(Tags.of("guest", guest), 0));
             FailoverForecast.of(NodeChecks.aged(state, tally.clocks())).forEach(gap -> gaps.put(Tags.of("guest", gap.guest()), 1));
         }

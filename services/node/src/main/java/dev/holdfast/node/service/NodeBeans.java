@@ -36,6 +36,7 @@ import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
 import dev.holdfast.node.disk.NodeDisks;
+import dev.holdfast.node.endpoint.GuardQuestions;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Metrics;
 import dev.holdfast.node.metrics.Tally;
@@ -267,6 +268,11 @@ final class NodeBeans {
                 decoder, counting.andThen(fencing::see).andThen(alerts::see).andThen(readiness::see), ids::follow, System::nanoTime);
     }
 
+    @Singleton
+    GuardQuestions guardQuestions(NodeConfig config, NodeFolder folder) {
+        return new GuardQuestions(config, folder);
+    }
+
     @Bean(preDestroy = "close")
     @Singleton
     Metrics metrics(
@@ -280,6 +286,7 @@ final class NodeBeans {
             BeanProvider<Poller<Optional<LogDiskRoom>>> disk,
             DecisionWatch watch,
             NodeFolder folder,
+            GuardQuestions guard,
             Tally tally) {
         Supplier<List<CopyStatus>> copies = services.has(ServiceName.REPLICATION) ? volumes.get()::copies : List::of;
         Supplier<PoolHealth> poolHere = agent.isPresent() ? pool.get()::newest : () -> null;
@@ -291,7 +298,7 @@ final class NodeBeans {
                 quorum.map(QuorumService::decides).orElse(false),
                 copies.get(), poolHere.get(), watch.cluster(), watch.nodes().values(), watch.guests().values(),
                 agent.isPresent() ? folder.secrets().certificates() : Map.of(),
-                diskHere.get(), watch.lag());
+                diskHere.get(), watch.lag(), agent.flatMap(beating -> beating.promises().or(guard::promises)));
         return new Metrics(meters, config.node(), samples, tally);
     }
 

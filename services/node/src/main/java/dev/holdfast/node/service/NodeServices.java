@@ -11,6 +11,7 @@ import dev.holdfast.encoding.Codecs;
 import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.Agent;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.endpoint.OwnLease;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.node.roles.RoleKeeper;
 import dev.holdfast.quorum.QuorumRoles;
@@ -120,7 +121,8 @@ public final class NodeServices implements NodeService {
         DecisionWatch watch = context.getBean(DecisionWatch.class);
         KafkaClients clients = context.getBean(KafkaClients.class);
         Supplier<Duration> undecided = () -> context.getBean(JournalWatch.class).undecided();
-        agent.ifPresent(beating -> looks = () -> QuorumObservation.at(watch, beating.leaseMargin(), undecided));
+        agent.ifPresent(beating -> looks = () -> QuorumObservation.at(
+                watch, beating.leaseMargin(), OwnLease.of(beating, watch).isInHiccup(), undecided));
         if (beats && config.isVoter() && config.cluster().secure()) {
             requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
         }

@@ -19,6 +19,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
@@ -27,6 +28,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Progress;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.node.endpoint.ClusterHealthEndpoint.Seen;
 import dev.holdfast.node.service.Standstill;
 import dev.holdfast.replication.CopyStatus;
@@ -76,7 +78,7 @@ class ClusterHealthEndpointTest {
         Duration hangs = Duration.ofSeconds(40);
         List<SlowDisk> slow = List.of(new SlowDisk("b", "/data/b/kafka", hangs, hangs, ""));
 
-        assertThat(ClusterHealthEndpoint.health(state, Duration.ofMillis(9_600), NOTHING, List.of(), slow).headline())
+        assertThat(ClusterHealthEndpoint.health(state, lease(Duration.ofMillis(9_600)), NOTHING, List.of(), slow).headline())
                 .isEqualTo("NOT WELL: Node b: the disk of /data/b/kafka has not answered for 40 s.");
     }
 
@@ -92,11 +94,11 @@ class ClusterHealthEndpointTest {
                 "db", "b", Optional.empty(), 0, Duration.ZERO, 3, false, 0, 3, OptionalLong.empty());
         ClusterState withDb = ClusterView.of(state).with(new Progress(-1, 0), state.nodes(), Map.of("db", db));
 
-        assertThat(ClusterHealthEndpoint.health(withDb, Duration.ofSeconds(9), NOTHING, List.of(none), List.of()).headline())
+        assertThat(ClusterHealthEndpoint.health(withDb, lease(Duration.ofSeconds(9)), NOTHING, List.of(none), List.of()).headline())
                 .isEqualTo("NOT WELL: Guest db: 3 copies to b failed in a row: no route.");
 
         Seen forAnHour = new Seen(Duration.ZERO, Map.of(), Map.of("db", Duration.ofHours(1)), Map.of());
-        assertThat(ClusterHealthEndpoint.health(withDb, Duration.ofSeconds(9), forAnHour, List.of(none), List.of()).headline())
+        assertThat(ClusterHealthEndpoint.health(withDb, lease(Duration.ofSeconds(9)), forAnHour, List.of(none), List.of()).headline())
                 .startsWith("NOT WELL: Guest db has no copy younger than 60 m");
     }
 
@@ -106,7 +108,7 @@ class ClusterHealthEndpointTest {
         assertThat(journal.see(7, Duration.ofSeconds(100))).isZero();
         Seen seen = new Seen(journal.see(7, Duration.ofSeconds(130)), Map.of(), Map.of(), Map.of());
 
-        assertThat(ClusterHealthEndpoint.health(state, Duration.ofSeconds(9), seen, List.of(), List.of()).headline())
+        assertThat(ClusterHealthEndpoint.health(state, lease(Duration.ofSeconds(9)), seen, List.of(), List.of()).headline())
                 .startsWith("NOT WELL: Nothing was decided for 30 s");
         assertThat(journal.see(8, Duration.ofSeconds(160))).isZero();
     }
@@ -120,14 +122,49 @@ class ClusterHealthEndpointTest {
         ClusterState withDb = ClusterView.of(state).with(new Progress(-1, 0), state.nodes(), Map.of("db", db));
         Seen seen = new Seen(Duration.ZERO, Map.of(), Map.of(), Map.of("db", new HealthFacts.Failure("a", "4711-0815 has ended", false)));
 
-        ClusterHealth health = ClusterHealthEndpoint.health(withDb, Duration.ofSeconds(9), seen, List.of(), List.of());
+        ClusterHealth health = ClusterHealthEndpoint.health(withDb, lease(Duration.ofSeconds(9)), seen, List.of(), List.of());
         assertThat(ClusterHealthEndpoint.text(health, withDb))
                 .startsWith("NOT WELL: Guest db is in error: (masked) has ended")
                 .doesNotContain("4711");
     }
 
+    @Test
+    void onPromisesItSaysThatItsGuestsRun() {
+        ClusterHealth health =
+                ClusterHealthEndpoint.health(state, promised(state.settings(), 95), NOTHING, List.of(), List.of());
+
+        assertThat(ClusterHealthEndpoint.text(health, state))
+                .startsWith("NOT WELL: The log takes no heartbeats of this node, and its guests run on promises")
+                .contains("No heartbeat for 95 s")
+                .doesNotContain("unknown");
+        assertThat(promised(state.settings(), 95).whyNoGuests()).get().asString().contains("95 s. Its guests run on promises");
+    }
+
+    @Test
+    void withProfileRapidAFailoverOfKafkaLeavesTheNodeHealthyAndAStallDoesNot() {
+        ClusterSettings rapid = state.settings().with(Timing.RAPID);
+        ClusterState read = state.withSettings(rapid);
+
+        assertThat(promised(rapid, 4).whyNoGuests()).isEmpty();
+        assertThat(ClusterHealthEndpoint.health(read, promised(rapid, 4), NOTHING, List.of(), List.of()).isCurrent()).isTrue();
+        assertThat(promised(rapid, 8).whyNoGuests()).isPresent();
+        assertThat(ClusterHealthEndpoint.health(read, promised(rapid, 8), NOTHING, List.of(), List.of()).isCurrent()).isFalse();
+        OwnLease none = new OwnLease(rapid, Duration.ZERO, false, Optional.empty());
+        assertThat(ClusterHealthEndpoint.health(read, none, NOTHING, List.of(), List.of()).isCurrent()).isFalse();
+    }
+
+    private static OwnLease promised(ClusterSettings settings, int unacknowledgedSeconds) {
+        GuardReport report = new GuardReport(Map.of(), true, Map.of(), null);
+        return new OwnLease(settings, Duration.ZERO, false, Optional.of(
+                new PromiseStatus(report, Duration.ofSeconds(1), Duration.ofSeconds(unacknowledgedSeconds), true)));
+    }
+
+    private OwnLease lease(Duration margin) {
+        return new OwnLease(state.settings(), margin, margin.isPositive(), Optional.empty());
+    }
+
     private ClusterHealth health(Duration leaseMargin) {
-        return ClusterHealthEndpoint.health(state, leaseMargin, NOTHING, List.of(), List.of());
+        return ClusterHealthEndpoint.health(state, lease(leaseMargin), NOTHING, List.of(), List.of());
     }
 
     private static ClusterState threeLiveNodes() {

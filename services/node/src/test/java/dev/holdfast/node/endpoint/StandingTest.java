@@ -2,6 +2,7 @@ package dev.holdfast.node.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -10,11 +11,13 @@ import org.junit.jupiter.api.Test;
 class StandingTest {
 
     private static final OptionalLong CLOSE = OptionalLong.of(100);
+    private static final Optional<String> LEASE = Optional.empty();
+    private static final Optional<String> NO_LEASE = new OwnLease(null, Duration.ZERO, false, Optional.empty()).whyNoGuests();
     private static final Optional<String> ALL_WORK = Optional.empty();
 
     @Test
     void aNodeThatHoldsItsLeaseAndHasReadTheLogIsReady() {
-        Standing well = new Standing(Optional.empty(), true, ALL_WORK, CLOSE, false, false);
+        Standing well = new Standing(Optional.empty(), LEASE, ALL_WORK, CLOSE, false, false);
 
         assertThat(well.whyNotLive()).isEmpty();
         assertThat(well.whyNotReady()).isEmpty();
@@ -22,7 +25,7 @@ class StandingTest {
 
     @Test
     void aNodeWithoutALeaseIsLiveAndNotReady() {
-        Standing cutOff = new Standing(Optional.empty(), false, ALL_WORK, CLOSE, false, false);
+        Standing cutOff = new Standing(Optional.empty(), NO_LEASE, ALL_WORK, CLOSE, false, false);
 
         assertThat(cutOff.whyNotLive()).isEmpty();
         assertThat(cutOff.whyNotReady()).hasValue("it holds no lease, or its guard is not armed");
@@ -30,14 +33,14 @@ class StandingTest {
 
     @Test
     void aNodeThatIsBehindTheLogOrDoesNotKnowIsNotReady() {
-        assertThat(new Standing(Optional.empty(), true, ALL_WORK, OptionalLong.of(101), false, false).whyNotReady())
+        assertThat(new Standing(Optional.empty(), LEASE, ALL_WORK, OptionalLong.of(101), false, false).whyNotReady())
                 .hasValue("it is 101 records behind the log");
-        assertThat(new Standing(Optional.empty(), true, ALL_WORK, OptionalLong.empty(), false, false).whyNotReady()).isPresent();
+        assertThat(new Standing(Optional.empty(), LEASE, ALL_WORK, OptionalLong.empty(), false, false).whyNotReady()).isPresent();
     }
 
     @Test
     void aNodeThatMustNotBeginIsLiveSinceARestartDoesNotHelp() {
-        Standing refused = new Standing(Optional.of("its machine was replaced"), false, ALL_WORK, CLOSE, false, false);
+        Standing refused = new Standing(Optional.of("its machine was replaced"), NO_LEASE, ALL_WORK, CLOSE, false, false);
 
         assertThat(refused.whyNotLive()).isEmpty();
         assertThat(refused.whyNotReady()).hasValue("it cannot start yet: its machine was replaced");
@@ -45,8 +48,8 @@ class StandingTest {
 
     @Test
     void aNodeWhoseAgentEndedOrThatReadsNoMoreIsNeither() {
-        Standing broken = new Standing(Optional.empty(), false, ALL_WORK, CLOSE, true, false);
-        Standing stuck = new Standing(Optional.empty(), true, ALL_WORK, CLOSE, false, true);
+        Standing broken = new Standing(Optional.empty(), NO_LEASE, ALL_WORK, CLOSE, true, false);
+        Standing stuck = new Standing(Optional.empty(), LEASE, ALL_WORK, CLOSE, false, true);
 
         assertThat(broken.whyNotLive()).isPresent().isEqualTo(broken.whyNotReady());
         assertThat(stuck.whyNotLive()).isPresent().isEqualTo(stuck.whyNotReady());
@@ -54,7 +57,7 @@ class StandingTest {
 
     @Test
     void aServiceThatWorksForNoIncarnationKeepsItFromBeingReady() {
-        Standing without = new Standing(Optional.empty(), true, Optional.of("recovery"), CLOSE, false, false);
+        Standing without = new Standing(Optional.empty(), LEASE, Optional.of("recovery"), CLOSE, false, false);
 
         assertThat(without.whyNotLive()).isEmpty();
         assertThat(without.whyNotReady()).hasValue("its recovery waits for an incarnation");

@@ -14,6 +14,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.replication.CopyStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -41,6 +42,7 @@ public final class Measures implements AutoCloseable {
     public List<GuestState> guests = List.of();
     public Optional<LogDiskRoom> logDisk = Optional.empty();
     public OptionalLong lag = OptionalLong.empty();
+    public Optional<PromiseStatus> promises = Optional.empty();
     public Map<String, Instant> certificates = Map.of();
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -77,7 +79,7 @@ public final class Measures implements AutoCloseable {
 
     private Metrics.Sample sample() {
         return new Metrics.Sample(
-                true, leaseMargin, guardMargin, decides, copies, pool, cluster, nodes, guests, certificates, logDisk, lag);
+                true, leaseMargin, guardMargin, decides, copies, pool, cluster, nodes, guests, certificates, logDisk, lag, promises);
     }
 
     @Override

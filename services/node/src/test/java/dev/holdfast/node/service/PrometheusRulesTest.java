@@ -15,9 +15,12 @@ import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.PeerPaths;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.StorageState;
+import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.node.metrics.BackupMetricsTest;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Measures;
@@ -141,6 +144,8 @@ class PrometheusRulesTest {
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
             node.guests = List.of(BackupMetricsTest.backedUp().edited(edit -> edit.replicas = Map.of("a", TestGuests.REPLICA)));
             node.lag = OptionalLong.of(0);
+            GuardReport guard = new GuardReport(Map.of(), true, Map.of("b", new PeerPaths(1, List.of())), null);
+            node.promises = Optional.of(new PromiseStatus(guard, Duration.ofSeconds(1), Duration.ZERO, false));
             node.logDisk = Optional.of(new LogDiskRoom(2, 1));
             node.tally.decided(Measures.decided(new GuestRecovered(
                     "db", "b", 4, Duration.ofSeconds(11), null, null, null, null, "a/1.1", Duration.ZERO, null)));

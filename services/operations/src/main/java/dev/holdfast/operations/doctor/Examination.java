@@ -11,10 +11,12 @@ import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.operations.local.FolderTrouble;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Cost;
 import dev.holdfast.view.output.Reason;
 import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.PromisedGuests;
 import dev.holdfast.view.read.SlowDisks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,10 +64,12 @@ public final class Examination {
         CompletableFuture<List<Notice>> notices = CompletableFuture.supplyAsync(() -> Notice.of(config), Thread::startVirtualThread);
         CompletableFuture<Map<String, AccessReport>> access =
                 CompletableFuture.supplyAsync(() -> AccessReports.of(config, config.nodes()), Thread::startVirtualThread);
+        CompletableFuture<PromisedGuests> promised = CompletableFuture.supplyAsync(() -> PromisedGuests.ask(config), Thread::startVirtualThread);
         checks.add(jdk(Runtime.version().feature()));
         List<ReachChecks.Reached> reached = reach();
         notices.join().forEach(notice -> checks.add(Check.note(notice.name(), Check.CLUSTER, notice.says(), notice.advice())));
         reached.forEach(node -> checks.addAll(node.checks()));
+        promised.join().byNode().forEach((node, guests) -> checks.add(onPromises(node, guests)));
         SlowDisks.of(config).forEach(disk -> checks.add(DiskChecks.slow(disk)));
         checks.addAll(AccessChecks.of(access.join(), Instant.now()));
         checks.addAll(InstalledChecks.of(reached.stream()
@@ -114,6 +118,13 @@ public final class Examination {
         });
         Thread.ofPlatform().daemon().name("doctor-log").start(task);
         return task;
+    }
+
+    /** By the word of its guard, which needs no log. */
+    private static Check onPromises(String node, List<String> guests) {
+        return Check.warn("on-promises", node,
+                "the log takes no heartbeats of it; on promises run: " + (guests.isEmpty() ? "no guests" : Cost.some(guests)),
+                "the log takes its heartbeats", "leave the hosts on, and mend what the other checks name. Nothing restarts there meanwhile");
     }
 
     private static Check noAnswer(String what) {

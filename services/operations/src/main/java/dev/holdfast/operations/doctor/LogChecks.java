@@ -8,6 +8,8 @@ import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.OnPromises;
+import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
@@ -23,6 +25,7 @@ import dev.holdfast.view.backup.GuestBackups;
 import dev.holdfast.view.backup.TargetRoom;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.overview.MaskedHealth;
+import dev.holdfast.view.read.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +58,7 @@ final class LogChecks {
         this.beats = beats;
         this.byThisMachine = byThisMachine;
         this.clocks = new BeatClocks(beats::newest);
-        this.state = NodeChecks.aged(state, clocks);
+        this.state = clocks.current(state);
         HealthFacts facts = new HealthFacts(
                 this.state, age, Duration.ZERO, clocks.copies(state), failures, clocks.away(state), null, List.of());
         this.health = MaskedHealth.of(ClusterHealth.of(facts), state);
@@ -77,6 +80,7 @@ final class LogChecks {
         }
         checks.add(cluster());
         checks.add(gap());
+        checks.addAll(promises());
         for (String node : state.settings().nodes()) {
             checks.add(node(state.node(node)));
             checks.add(guard(node));
@@ -127,7 +131,24 @@ final class LogChecks {
                 "at least " + Majority.of(voters));
     }
 
-    /** A lease has to outlive a failover of Kafka: by what is known of it, and by what was seen here. */
+    private List<Check> promises() {
+        List<Check> checks = new ArrayList<>();
+        for (String name : state.settings().nodes()) {
+            NodeState node = state.node(name);
+            if (node.isLive() && PromiseFindings.areExchanged(state)) {
+                checks.add(judged(Area.PROMISES, "promises", name,
+                        node.guard() != null && node.guard().covered() ? "its guests would outlive the log" : "too few voters promise yet",
+                        "enough voters promise"));
+            }
+        }
+        if (!health.findings(Area.PATHS, Check.CLUSTER).isEmpty()) {
+            checks.add(judged(Area.PATHS, "paths", Check.CLUSTER, "", "two working paths between all guards"));
+        }
+        Notice.ofPromises(state).ifPresent(notice -> checks.add(Check.note(notice.name(), Check.CLUSTER, notice.says(), notice.advice())));
+        return checks;
+    }
+
+    /** A lease has to outlive a failover of Kafka, unless promises keep it: by what is known of that, and by what was seen here. */
     private Check gap() {
         Timing timing = state.settings().timing();
         Duration gap = TimingRule.gap(timing, state.settings().gap());
@@ -141,6 +162,11 @@ final class LogChecks {
         if (!unsafe.isEmpty()) {
             return Check.fail("kafka-gap", Check.CLUSTER, measured + "; " + unsafe.getFirst(), limit,
                     "correct that value with 'settings set'");
+        }
+        if (PromiseFindings.coverAll(state)) {
+            return Check.of(waited.compareTo(gap) > 0 ? Verdict.WARN : Verdict.OK, "kafka-gap", Check.CLUSTER, measured,
+                    "at most " + DurationText.of(gap) + " (Kafka's longest failover); promises keep the leases meanwhile",
+                    "find out what slows the brokers (disks, network, load): nothing restarts or fails over while they stall");
         }
         Verdict verdict = waited.compareTo(survived) > 0 ? Verdict.FAIL
                 : waited.compareTo(gap) > 0 ? Verdict.WARN : Verdict.OK;
@@ -226,7 +252,7 @@ final class LogChecks {
         }
         return judged(Area.GUEST, "guest", guest.name(),
                 guest.phase() instanceof GuestPhase.Running running && running.answering()
-                        ? "answers on " + running.runner().node()
+                        ? (OnPromises.of(state, guest).isPresent() ? "runs on promises on " : "answers on ") + running.runner().node()
                         : "is being started or moved",
                 "runs and answers");
     }

@@ -17,6 +17,7 @@ import java.util.Set;
 public record CostFacts(ClusterState state, LastBeats beats, Set<String> silent, Set<String> behind) {
 
     public CostFacts {
+        state = clocks(beats).withGuards(state);
         silent = Set.copyOf(silent);
         behind = Set.copyOf(behind);
     }
@@ -32,6 +33,10 @@ public record CostFacts(ClusterState state, LastBeats beats, Set<String> silent,
     }
 
     BeatClocks clocks() {
+        return clocks(beats);
+    }
+
+    private static BeatClocks clocks(LastBeats beats) {
         return new BeatClocks(node -> beats.of(node).map(LastBeats.Beat::beat));
     }
 

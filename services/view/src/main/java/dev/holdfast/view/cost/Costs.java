@@ -2,6 +2,7 @@ package dev.holdfast.view.cost;
 
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
@@ -62,7 +63,7 @@ public final class Costs {
                     .filter(guest -> guest.runners().stream()
                             .noneMatch(runner -> before.node(runner.node()).isDisarmed()
                                     && !plan.nodes().contains(runner.node())))
-                    .forEach(guest -> end(guest, Ending.QUORUM, "no guest runs without the quorum"));
+                    .forEach(guest -> withoutQuorum(guest, votes, unprotected));
         }
         stays.keySet().removeAll(ends.keySet());
         unprotected.keySet().removeIf(guest -> ends.containsKey(guest) || stays.containsKey(guest));
@@ -74,6 +75,22 @@ public final class Costs {
                 takesVote ? sentence(votes) : "",
                 !plan.meant().containsAll(endings),
                 isRefusedByCluster);
+    }
+
+    /** The act is refused for a guest on promises too: the next fault ends it. */
+    private void withoutQuorum(GuestState guest, Votes votes, Map<String, String> unprotected) {
+        boolean hasGuard = !guest.runners().isEmpty()
+                && guest.runners().stream()
+                        .map(Runner::node)
+                        .allMatch(node -> plan.nodes().contains(node)
+                                ? plan.effect() != Effect.CUT
+                                : votes.guards().contains(node));
+        if (hasGuard && votes.areEnoughForPromises()) {
+            unprotected.put(guest.name(), "without the quorum it runs on promises, and nothing restarts it");
+            endings.add(Ending.QUORUM);
+        } else {
+            end(guest, Ending.QUORUM, "no guest runs without the quorum");
+        }
     }
 
     /** Follows each guest to where it would go. Returns those that are unprotected there. */

@@ -2,6 +2,9 @@ package dev.holdfast.view.cost;
 
 import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.fence.NodeFencing;
+import dev.holdfast.core.health.OnPromises;
+import dev.holdfast.core.promise.GuardLease;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.util.List;
 import java.util.Set;
@@ -11,8 +14,9 @@ import java.util.stream.Stream;
  * The voters that can be relied on once some nodes are gone. One that is about to go counts as gone.
  *
  * @param missing why each of the others does not count, apart from the nodes that are taken away
+ * @param guards the voters whose guards go on giving promises, with a vote or without
  */
-record Votes(int left, int voters, List<String> missing) {
+record Votes(int left, int voters, List<String> missing, List<String> guards) {
 
     static Votes without(CostFacts facts, Set<String> nodes) {
         List<String> voters = facts.state().settings().voters();
@@ -22,7 +26,20 @@ record Votes(int left, int voters, List<String> missing) {
                 .flatMap(voter -> Stream.ofNullable(whyNot(facts, facts.state().node(voter)))
                         .map(why -> voter + " " + why))
                 .toList();
-        return new Votes(others.size() - missing.size(), voters.size(), missing);
+        ClusterState state = facts.state();
+        CostFacts inSync = new CostFacts(state, facts.beats(), facts.silent(), Set.of());
+        List<String> guards = others.stream()
+                .map(state::node)
+                .filter(node -> OnPromises.of(state, node).isPresent()
+                        || node.guard() != null && node.guard().covered() && whyNot(inSync, node) == null)
+                .map(NodeState::name)
+                .toList();
+        return new Votes(others.size() - missing.size(), voters.size(), missing, guards);
+    }
+
+    /** Whether each of those guards keeps its lease by the promises of the others. */
+    boolean areEnoughForPromises() {
+        return guards.size() > GuardLease.promisesNeeded(voters - 1);
     }
 
     /** How many more may fail; negative if the quorum is lost. */

@@ -10,6 +10,7 @@ import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Span;
+import dev.holdfast.view.receipt.ReceiptWords;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -106,6 +107,10 @@ public record WhyAnswer(Explanation explanation, Optional<String> obstacle, bool
                             + Span.of(main.needed())
                             + " (the node's lease and watchdog timeout, plus the margin of profile "
                             + main.profile() + ")"));
+        }
+        if (main.onPromises() != null) {
+            facts.add(
+                    new Fact("promises", ReceiptWords.promises(decision.event().entity(), main.onPromises())));
         }
         return facts;
     }

@@ -4,6 +4,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Span;
@@ -71,6 +72,7 @@ public final class ClusterLines {
                 .and("coldStart", cold)
                 .and("awaited", cold ? overview.awaited() : List.of())
                 .and("coldStartLeftMs", cold ? overview.coldStartLeft() : null)
+                .and("onPromises", overview.guests().stream().filter(overview::isOnPromises).map(GuestState::name).toList())
                 .and("logOffset", state.logOffset())
                 .and("decisions", state.decisions());
     }

@@ -7,6 +7,7 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.PromisedGuests;
 import dev.holdfast.view.read.SlowDisks;
 import java.time.Instant;
 import java.util.List;
@@ -34,13 +35,19 @@ public record ClusterStatus(Overview overview, List<Notice> notices) {
                 () -> isShort ? Versions.UNKNOWN : Versions.ask(config), Thread::startVirtualThread);
         try (ClusterAccess access = connect.get()) {
             Overview overview = OverviewReader.read(access, !isShort);
+            boolean standsStill = overview.age() == null || !overview.age().isZero();
+            PromisedGuests promised = standsStill ? PromisedGuests.ask(config) : PromisedGuests.NONE;
             List<Finding> reported = Stream.concat(found(disks).stream(), certificates.join().stream())
                     .toList();
             List<Notice> readings =
                     isShort ? List.of() : DiskReadings.notices(overview, () -> TransfersUnderWay.read(access));
             return new ClusterStatus(
-                    overview.reporting(reported).with(versions.join()),
-                    Stream.of(notices.join().stream(), versions.join().notice().stream(), readings.stream())
+                    overview.reporting(reported).with(versions.join()).with(promised),
+                    Stream.of(
+                                    notices.join().stream(),
+                                    versions.join().notice().stream(),
+                                    overview.promiseNotice().filter(_ -> !isShort).stream(),
+                                    readings.stream())
                             .flatMap(Function.identity())
                             .toList());
         }

@@ -31,7 +31,7 @@ public final class GuestLines {
     public static Listing<GuestState> listing(Overview overview) {
         return new Listing<GuestState>(guest -> fields(overview, guest))
                 .column("GUEST", GuestState::name)
-                .column("PHASE", guest -> isOutdated(overview, guest) ? "ran" : GuestPlace.of(guest).phase())
+                .column("PHASE", guest -> isOutdated(overview, guest) && !overview.isOnPromises(guest) ? "ran" : GuestPlace.of(guest).phase())
                 .column("NODE", guest -> GuestPlace.of(guest).node())
                 .column("EPOCH", guest -> Objects.toString(GuestPlace.of(guest).epoch(), null))
                 .column("ANSWERS", guest -> answers(overview, guest))
@@ -120,6 +120,9 @@ public final class GuestLines {
             return GuestFindings.because(errored.reason(), overview.lastFailures().get(guest.name()))
                     + SupervisionFindings.retry(overview.state(), guest);
         }
+        if (overview.isOnPromises(guest)) {
+            return "runs on promises";
+        }
         if (guest.waiting() != null) {
             return GuestFindings.waiting(guest.waiting().reason(), overview.lastFailures().get(guest.name()))
                     + refused(guest.waiting().refused());
@@ -182,6 +185,7 @@ public final class GuestLines {
                 .and("node", place.node())
                 .and("epoch", place.epoch())
                 .and("answering", !isHeardOf(overview, guest) ? null : cutOff(overview, guest).map(_ -> false).orElse(place.answering()))
+                .and("onPromises", overview.isOnPromises(guest))
                 .and("cutOff", cutOff(overview, guest).orElse(null))
                 .and("address", guest.spec().address())
                 .and("interface", guest.spec().network() == null ? null : guest.spec().network().interfaceName())

@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.fence.PowerWords;
@@ -64,6 +65,7 @@ public final class NodeLines {
 
     private static String state(Overview overview, NodeState node) {
         String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().word()
+                + (overview.isOnPromises(node) ? ", on promises" : "")
                 + (isVoter(overview, node) ? "" : ", no voter")
                 + (PowerWords.now(node) == null ? "" : ", " + PowerWords.now(node));
         if (node.whyNoGuests() == null) {
@@ -127,6 +129,17 @@ public final class NodeLines {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Empty unless the node is live, and its guard exchanges promises. */
+    private static Optional<GuardReport> guard(Overview overview, NodeState node) {
+        return Optional.ofNullable(node.guard()).filter(_ -> node.isLive() && overview.isCurrent());
+    }
+
+    private static List<Fields> paths(GuardReport guard) {
+        return guard.paths().entrySet().stream()
+                .map(peer -> Fields.of("to", peer.getKey()).and("working", peer.getValue().working()).and("lost", peer.getValue().lost()))
+                .toList();
+    }
+
     public static Fields fields(Overview overview, NodeState node) {
         var beat = overview.beats().of(node.name());
         return Fields.of("node", node.name())
@@ -139,6 +152,9 @@ public final class NodeLines {
                 .and("lastBeatOffset", beat.map(found -> found.offset()).orElse(node.lastOffset()))
                 .and("lastBeatAgeMs", age(overview, node.name()).orElse(null))
                 .and("guardKind", node.guardKind())
+                .and("onPromises", overview.isOnPromises(node))
+                .and("promised", guard(overview, node).map(GuardReport::covered).orElse(null))
+                .and("paths", guard(overview, node).map(NodeLines::paths).orElse(List.of()))
                 .and("whyNoGuests", node.whyNoGuests())
                 .and("pool", pool(newest(overview, node), node.poolStanding()))
                 .and("fillingDisks", filling(newest(overview, node)))

@@ -6,6 +6,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.HealthFacts.Failure;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
@@ -18,10 +19,13 @@ import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.LastOutages.Outage;
+import dev.holdfast.view.read.Notice;
+import dev.holdfast.view.read.PromisedGuests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All that status shows.
@@ -32,16 +36,21 @@ import java.util.Optional;
  * @param lastFailures per guest that does not answer why it failed last, as far as that is among them
  * @param reported what nodes say themselves, as that a disk hangs
  * @param versions as the nodes report them now
+ * @param promised as the guards report it now; they are asked only while the log stands still
  */
 public record Overview(
         ClusterState state, LastBeats beats, Duration age, Duration undecided, Map<String, Outage> lastOutages,
-        Map<String, Failure> lastFailures, List<Finding> reported, Versions versions) {
+        Map<String, Failure> lastFailures, List<Finding> reported, Versions versions, PromisedGuests promised) {
+
+    public Overview {
+        state = clocks(beats).withGuards(state);
+    }
 
     /** Without versions. */
     public Overview(
             ClusterState state, LastBeats beats, Duration age, Duration undecided, Map<String, Outage> lastOutages,
             Map<String, Failure> lastFailures, List<Finding> reported) {
-        this(state, beats, age, undecided, lastOutages, lastFailures, reported, Versions.UNKNOWN);
+        this(state, beats, age, undecided, lastOutages, lastFailures, reported, Versions.UNKNOWN, PromisedGuests.NONE);
     }
 
     /** As it was at the moment of the newest of these heartbeats. */
@@ -50,11 +59,15 @@ public record Overview(
     }
 
     public Overview reporting(List<Finding> found) {
-        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found, versions);
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, found, versions, promised);
     }
 
     public Overview with(Versions asked) {
-        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, reported, asked);
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, reported, asked, promised);
+    }
+
+    public Overview with(PromisedGuests asked) {
+        return new Overview(state, beats, age, undecided, lastOutages, lastFailures, reported, versions, asked);
     }
 
     /** As it was when the newest heartbeat had just arrived: what can still be said of data that is old. It has no versions. */
@@ -66,8 +79,23 @@ public record Overview(
     public ClusterHealth health() {
         boolean cold = state.settings() != null && state.coldStart() != null && state.coldStart().noticed();
         return ClusterHealth.of(new HealthFacts(
-                NodeChecks.aged(state, clocks()), age, undecided, clocks().copies(state), lastFailures, clocks().away(state),
-                cold ? coldStartLeft() : null, reported));
+                clocks().current(state), age, undecided, clocks().copies(state), lastFailures, clocks().away(state),
+                cold ? coldStartLeft() : null, Stream.concat(promised.finding().stream(), reported.stream()).toList()));
+    }
+
+    /** Whether the node sends no heartbeats, and promises keep its lease. */
+    public boolean isOnPromises(NodeState node) {
+        return promised.byNode().containsKey(node.name()) || isCurrent() && OnPromises.of(state, node).isPresent();
+    }
+
+    /** Whether the guest runs on such a node. */
+    public boolean isOnPromises(GuestState guest) {
+        return promised.guests().contains(guest.name()) || isCurrent() && OnPromises.of(state, guest).isPresent();
+    }
+
+    /** What would let guests outlive more, though nothing is wrong. Empty if what was read is old. */
+    public Optional<Notice> promiseNotice() {
+        return isCurrent() ? Notice.ofPromises(state) : Optional.empty();
     }
 
     /** Whether each running guest could fail over, by its name; empty if what was read is old. */
@@ -81,6 +109,10 @@ public record Overview(
     }
 
     private BeatClocks clocks() {
+        return clocks(beats);
+    }
+
+    private static BeatClocks clocks(LastBeats beats) {
         return new BeatClocks(node -> beats.of(node).map(LastBeats.Beat::beat));
     }
 
@@ -96,11 +128,16 @@ public record Overview(
     }
 
     /**
-     * How much of its owner's time a snapshot lags behind the owner's last beat; empty if the owner has another
+     * How much of its owner's time a snapshot lags behind the owner, also on promises; empty if the owner has another
      * incarnation by now, whose clock cannot be compared, or if it is disarmed and may write on unheard.
      */
     public Optional<Duration> age(Snapshot snapshot) {
-        return state.node(snapshot.owner()).mayRunUnheard() ? Optional.empty() : clocks().age(snapshot);
+        NodeState owner = state.node(snapshot.owner());
+        Duration unheard = OnPromises.of(state, owner).flatMap(_ -> beats.age(owner.name())).orElse(Duration.ZERO);
+        return clock(snapshot.owner(), snapshot.ownerIncarnation())
+                .filter(_ -> !owner.mayRunUnheard())
+                .map(lastBeat -> lastBeat.plus(unheard).minus(snapshot.takenAt()))
+                .map(age -> age.isNegative() ? Duration.ZERO : age);
     }
 
     /** The newest reading of the clock by which that run lives; empty if its node has another life by now. */

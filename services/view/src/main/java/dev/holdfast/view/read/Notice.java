@@ -3,6 +3,8 @@ package dev.holdfast.view.read;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.health.PromiseFindings;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Wording;
 import java.net.HttpURLConnection;
@@ -37,6 +39,21 @@ public record Notice(String name, String says, String advice) {
                 ? Optional.of(new Notice(
                         "access", "this cluster is open to everyone who reaches port " + Ports.BROKER, "./holdfast security enable"))
                 : Optional.empty();
+    }
+
+    /** @param state with the newest reports of the guards */
+    public static Optional<Notice> ofPromises(ClusterState state) {
+        if (state.settings() == null || state.liveVoters() == 0) {
+            return Optional.empty();
+        }
+        if (!PromiseFindings.areExchanged(state)) {
+            return Optional.of(new Notice(
+                    "promises", "the guards exchange no promises, so guests end if the log stalls or a node's services restart",
+                    "upgrade and restart each node, then run './holdfast schemas register'"));
+        }
+        return PromiseFindings.onePath(state)
+                .filter(_ -> !PromiseFindings.needTwoPaths(state))
+                .map(advice -> new Notice("paths", advice.says().replaceFirst("^The", "the"), advice.advice()));
     }
 
     public String sentence() {

@@ -19,6 +19,8 @@ final class OutageMoments implements LastOutages.Moments, AutoCloseable {
     /** Heartbeats that may be written until a node is fenced, with several nodes and the longest profile. */
     private static final long SILENCE = 400;
 
+    /** The same for a node whose guests ran on promises for two minutes, with the shortest heartbeat interval. */
+    private static final long SILENCE_ON_PROMISES = 4000;
     /** Guests that fail together are looked up in the same piece of the log. */
     private static final long PIECE = 200;
 
@@ -27,6 +29,7 @@ final class OutageMoments implements LastOutages.Moments, AutoCloseable {
 
     private final ClusterAccess access;
     private final Map<Long, List<Received>> pieces = new HashMap<>();
+    private final Map<Long, List<Received>> longPieces = new HashMap<>();
     private TopicTail beats;
     private TopicTail reports;
 
@@ -59,10 +62,18 @@ final class OutageMoments implements LastOutages.Moments, AutoCloseable {
 
     @Override
     public Optional<Reading> lastBeat(Runner runner, Decision decision) {
+        long offset = decision.cause().logOffset();
+        List<Received> near = before(offset);
+        return lastBeat(runner, near).or(() -> near.isEmpty()
+                ? Optional.empty()
+                : lastBeat(runner, longPieces.computeIfAbsent(offset, end -> beats.between(end - SILENCE_ON_PROMISES, end))));
+    }
+
+    private static Optional<Reading> lastBeat(Runner runner, List<Received> records) {
         String life = runner.node() + "/" + runner.incarnation();
         Map<String, Reading.Tick> clocks = new HashMap<>();
         Reading last = null;
-        for (Received received : before(decision.cause().logOffset())) {
+        for (Received received : records) {
             Optional<Heartbeat> beat = beat(received, clocks);
             if (beat.isPresent() && life(beat.get()).equals(life)) {
                 last = new Reading(received.origin().recordedAt(), clocks);

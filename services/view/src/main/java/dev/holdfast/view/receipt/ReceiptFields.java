@@ -32,6 +32,7 @@ public final class ReceiptFields {
                 .and("outageByClocksMs", receipt.silent())
                 .and("silentMs", receipt.silent())
                 .and("livedOnMs", receipt.livedOn())
+                .and("onPromisesMs", receipt.proof().onPromises())
                 .and("phases", receipt.phases().stream().map(ReceiptFields::phase).toList())
                 .and("ownStartMs", receipt.ownStart())
                 .and("powerCut", receipt.powerCut().map(ReceiptFields::powerCut).orElse(null))

@@ -197,6 +197,10 @@ public final class ReceiptPage {
     private void proof() {
         add("<h2>Why it could not run twice</h2>\n<p id=\"rule\">Rule <b>%s</b>: %s.</p>\n<p>%s</p>\n",
                 receipt.proof().rule(), ReceiptWords.rule(receipt), secrets.masked(receipt.proof().says()));
+        if (receipt.proof().onPromises() != null) {
+            add("<p id=\"promises\">The fence came late: %s.</p>\n",
+                    ReceiptWords.promises(receipt.from().node(), receipt.proof().onPromises()));
+        }
         if (!receipt.proof().evidence().isEmpty()) {
             add("<table id=\"evidence\">\n<thead><tr><th>witness</th><th class=\"n\">from heartbeat at offset</th>"
                     + "<th class=\"n\">to heartbeat at offset</th><th class=\"n\">confirmed silence</th>"

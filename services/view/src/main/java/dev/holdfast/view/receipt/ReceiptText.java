@@ -63,6 +63,9 @@ public final class ReceiptText {
         field(lines, "runs on", ReceiptWords.runner(receipt.to()));
         field(lines, "rule", receipt.proof().rule() + ": " + ReceiptWords.rule(receipt));
         field(lines, "  proof", receipt.proof().says());
+        if (receipt.proof().onPromises() != null) {
+            field(lines, "  promises", ReceiptWords.promises(receipt.from().node(), receipt.proof().onPromises()));
+        }
         for (Evidence evidence : receipt.proof().evidence()) {
             field(lines, "  witness", "%s, incarnation %s: heartbeats at offsets %d to %d prove %s, needed %s".formatted(
                     evidence.witness(), evidence.incarnation(), evidence.baseOffset(), evidence.offset(),

@@ -146,7 +146,9 @@ public final class ReceiptWords {
         return switch (receipt.kind()) {
             case FAILOVER -> "from the last heartbeat of " + from + " to the first answer"
                     + (receipt.settings().disarmed() ? "; it was disarmed, and may have served clients meanwhile" : "")
-                    + (receipt.livedOn() == null ? ""
+                    + (receipt.proof().onPromises() != null
+                            ? "; it ran on promises, and may have served clients for " + Span.of(receipt.proof().onPromises()) + " of it"
+                            : receipt.livedOn() == null ? ""
                             : "; " + from + " was cut off and may have served clients for " + Span.of(receipt.livedOn())
                                     + " of it");
             case MOVE, RESTART -> receipt.sinceAnswer()
@@ -187,7 +189,8 @@ public final class ReceiptWords {
                         : "; a loss of more than " + Span.of(loss.limit()) + " needs an operator's approval.");
         return loss.window() == null
                 ? "The loss is not known: the old node was disarmed, or a restart after the snapshot reset its clock." + promise
-                : "At most what was written in the last " + Span.of(loss.window()) + " before the outage is lost." + promise;
+                : "At most what was written in the last " + Span.of(loss.window())
+                        + (receipt.proof().onPromises() == null ? " before the outage" : " that it ran") + " is lost." + promise;
     }
 
     /** What became of the data that had not left the node. */
@@ -203,6 +206,12 @@ public final class ReceiptWords {
                 : (receipt.mirror().isPresent() && receipt.loss().isNothing() ? "kept its old volume as '" : "kept its unreplicated data as '")
                         + kept.aside() + "', " + Size.of(kept.bytes()) + " ("
                         + second(kept.line().at()) + ").");
+    }
+
+    /** Why a fence came later than the silence alone would have it. */
+    public static String promises(String node, Duration onPromises) {
+        return "the guard of " + node + " was heard for " + Span.of(onPromises)
+                + " after its last heartbeat. Its guests ran on, and no fence was possible until the promises to it were over";
     }
 
     /** The rule in words. */

@@ -6,7 +6,9 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.ShutdownNode;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.scenario.Action;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +70,21 @@ class CostsTest {
                 .containsExactly(
                         "Without c, 1 of 3 voters is left (b is stopped), and the quorum is lost.",
                         "Guest db would end: no guest runs without the quorum.");
+    }
+
+    @Test
+    void guestsThatTwoGuardsKeepAreNotSaidToEndWithTheQuorum() {
+        ClusterState state = WELL.state();
+        for (NodeState node : WELL.state().nodes().values()) {
+            state = state.withNode(node.withGuard(new GuardReport(Map.of(), true, Map.of(), null)));
+        }
+        Cost behind = Costs.of(new CostFacts(state, WELL.beats(), Set.of(), Set.of("b")), plan("stop c"));
+        Cost silent = Costs.of(new CostFacts(state, WELL.beats(), Set.of("b"), Set.of()), plan("stop c"));
+
+        assertThat(behind.isRefused()).isTrue();
+        assertThat(behind.ends()).isEmpty();
+        assertThat(behind.warnings()).anyMatch(warning -> warning.contains("runs on promises"));
+        assertThat(answer(silent)).isEqualTo("refused");
     }
 
     @Test

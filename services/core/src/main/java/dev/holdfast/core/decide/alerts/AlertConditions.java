@@ -11,6 +11,7 @@ import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.health.ScrubFindings;
 import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
@@ -53,6 +54,9 @@ final class AlertConditions {
     /** The first tests of new fence levels are over by then. */
     private static final Duration SET_UP = Duration.ofMinutes(15);
 
+    /** A second network that is being set up works by then. */
+    private static final Duration CABLED = Duration.ofMinutes(15);
+
     /** For so long the late copies of a node that is back are part of its trouble. */
     private static final Duration CATCH_UP = Duration.ofMinutes(5);
 
@@ -79,6 +83,13 @@ final class AlertConditions {
         List<Finding> findings = ClusterHealth.of(facts()).findings();
         findings.stream().filter(finding -> !isOfGuest(finding)).forEach(this::ofNodeOrCluster);
         findings.stream().filter(AlertConditions::isOfGuest).forEach(this::ofGuest);
+        // It lasts, so it is sent once. It leaves the cluster well unless it is a finding too.
+        PromiseFindings.onePath(state)
+                .ifPresent(advice -> byCause.put(
+                        new TroubleId(Kind.ONE_PATH, Subject.CLUSTER.name()),
+                        List.of(
+                                new Symptom(AlertWords.warning(advice.says()), CABLED),
+                                new Symptom("To do: " + advice.advice(), CABLED))));
     }
 
     Set<TroubleId> causes() {
@@ -149,6 +160,13 @@ final class AlertConditions {
             add(cluster(), AlertWords.cluster(state), USUAL);
             return;
         }
+        if (finding.area() == Finding.Area.PATHS) {
+            unwell.add(Subject.CLUSTER);
+            if (!PromiseFindings.onePath(state).equals(Optional.of(finding))) {
+                addWithAdvice(new TroubleId(Kind.LOST_PATH, Subject.CLUSTER.name()), finding);
+            }
+            return;
+        }
         NodeState node = state.node(finding.subject());
         unwell.add(Subject.node(node.name()));
         if (node.maintenance()) {
@@ -156,6 +174,8 @@ final class AlertConditions {
         }
         if (finding.area() == Finding.Area.GUARD) {
             add(new TroubleId(Kind.GUARD, node.name()), AlertWords.noGuard(node), USUAL);
+        } else if (finding.area() == Finding.Area.PROMISES) {
+            addWithAdvice(new TroubleId(Kind.PROMISES, node.name()), finding);
         } else if (finding.area() == Finding.Area.POOL) {
             addDisk(volumesOf(node), DiskFindings.says(node), finding.fails(), DiskFindings.uses(node));
         } else if (finding.area() == Finding.Area.DISK) {
@@ -168,6 +188,11 @@ final class AlertConditions {
         } else if (!node.isLive()) {
             add(new TroubleId(Kind.NODE, node.name()), AlertWords.node(state, node), graceOf(node.liveness()));
         }
+    }
+
+    private void addWithAdvice(TroubleId cause, Finding finding) {
+        add(cause, AlertWords.warning(finding.says()), USUAL);
+        add(cause, "To do: " + finding.advice(), USUAL);
     }
 
     private void addDisk(TroubleId cause, String says, boolean fails, List<RoomUse> uses) {

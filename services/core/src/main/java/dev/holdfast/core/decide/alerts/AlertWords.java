@@ -11,15 +11,18 @@ import dev.holdfast.core.decide.alerts.AlertConditions.Symptom;
 import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.GuestFindings;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The sentences of troubles and alerts. They are stored in decisions and a replay compares them: never reword them. */
 final class AlertWords {
@@ -27,6 +30,8 @@ final class AlertWords {
     private static final String WARNING = "Warning: ";
     private static final int MOST_LINES = 30;
     private static final int NAMED_IN_SUBJECT = 3;
+    /** The clock of alerts may be ahead of the witnesses' by so much. */
+    private static final Duration CLOCK_STEPS = Duration.ofSeconds(2);
 
     private AlertWords() {}
 
@@ -47,7 +52,10 @@ final class AlertWords {
     static String node(ClusterState state, NodeState node) {
         boolean isLastSpare = state.isVoter(node.name())
                 && state.liveVoters() == Majority.of(state.settings().voters().size());
-        return "Node " + node.name() + " " + standing(node)
+        // A warning, so that the node's loss is sent too if it follows.
+        return OnPromises.of(state, node)
+                        .map(promised -> WARNING + "node " + node.name() + " runs on promises: " + promised.cause())
+                        .orElseGet(() -> "Node " + node.name() + " " + standing(node))
                 + (isLastSpare ? "; until it is back no other voter may fail" : "");
     }
 
@@ -93,6 +101,9 @@ final class AlertWords {
 
     private static String running(ClusterState state, GuestState guest, GuestPhase.Running running) {
         NodeState node = state.node(running.runner().node());
+        if (OnPromises.of(state, node).isPresent()) {
+            return " runs on " + node.name() + " on promises";
+        }
         if (!node.isLive()) {
             return " ran on " + node.name() + ", which is not live";
         }
@@ -167,6 +178,7 @@ final class AlertWords {
         if (kind == AlertMessage.Kind.TROUBLE) {
             subject = troubleSubject(state, ids);
             troubles.forEach(trouble -> lines.add(headline(state, trouble, symptoms.of(trouble.id())) + "."));
+            troubles.forEach(trouble -> lines.addAll(promises(state, trouble)));
             ids.forEach(id -> state.attention()
                     .claim(id.subject())
                     .ifPresent(claim -> lines.add(Claim.personOf(claim.who()) + " works on " + claim.subject() + ".")));
@@ -182,9 +194,34 @@ final class AlertWords {
 
     private static String troubleSubject(ClusterState state, List<TroubleId> ids) {
         TroubleId first = ids.getFirst();
-        return ids.size() == 1 && first.kind() == TroubleId.Kind.NODE
-                ? "Node " + first.name() + " " + standing(state.node(first.name()))
-                : "Trouble with " + names(ids);
+        if (ids.size() > 1 || first.kind() != TroubleId.Kind.NODE) {
+            return "Trouble with " + names(ids);
+        }
+        NodeState node = state.node(first.name());
+        return "Node " + node.name() + " "
+                + (OnPromises.of(state, node).isPresent() ? "runs on promises" : standing(node));
+    }
+
+    /** What follows for a node on promises. Its trouble is older than its silence if short spells have added up. */
+    private static List<String> promises(ClusterState state, Trouble trouble) {
+        NodeState node = state.node(trouble.id().name());
+        Optional<OnPromises> promised =
+                OnPromises.of(state, node).filter(_ -> trouble.id().kind() == TroubleId.Kind.NODE);
+        if (promised.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        Duration before = state.clock().now().minus(trouble.since()).minus(OnPromises.silence(state, node));
+        if (before.compareTo(CLOCK_STEPS) > 0) {
+            lines.add(
+                    "It has been silent several times in the last minutes. See logs/node.log on " + node.name() + ".");
+        }
+        Duration fencedIn = promised.get().fencedIn();
+        if (fencedIn != null) {
+            lines.add("Its guests run on. Unless it is back, they end and it is fenced within about "
+                    + fencedIn.toSeconds() + " s.");
+        }
+        return lines;
     }
 
     /** Guests that do not answer stand first. */
