@@ -79,6 +79,21 @@ class JoiningIT {
         lab.run("c", "holdfast replay && holdfast audit");
     }
 
+    @Test
+    void aSinglePathAndAClosedPortOfTheGuardsAreSaidButNotRefused() {
+        lab.install(LabMachines.PACKAGE, "a", "b", "c", "d");
+        lab.run("c", "ip address flush dev eth1");
+        lab.pair("a", "set -o pipefail; holdfast create clinic 2>&1 | tee said", "", "b", "c");
+        assertThat(lab.run("a", "cat said"))
+                .contains("Second path between a and b: 10.88.0.0/24.", "There is only one path between a and c, b and c.");
+
+        lab.run("d", "iptables -A INPUT -i eth1 -p udp --dport 19088 -j DROP");
+        lab.pair("a", "set -o pipefail; holdfast invite 2>&1 | tee said", "", "d");
+        assertThat(lab.run("a", "cat said")).contains(
+                "UDP port 19088 does not answer on d (10.88.0.14).", "ufw allow 19088/udp",
+                "Second path between b and d: 10.88.0.0/24.", "There is only one path between a and d, c and d.");
+    }
+
     private void burnAndReplace(String node, String inviter) {
         lab.wipe(node);
         lab.on(node);

@@ -2,6 +2,7 @@ package dev.holdfast.guard.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.node.TimingRule;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,11 @@ class GuestAddressesTest {
 
             assertThat(afterLease).isLessThan(wd.plus(LEAST_MARGIN));
         });
+    }
+
+    @Test
+    void theLongestLeaseDoesNotMakeItLookLikeAnAddressOfTheHost() {
+        assertThat(GuestAddresses.seconds(TimingRule.LONGEST_LEASE)).isBetween((int) TimingRule.LONGEST_WD.toSeconds(), 120);
     }
 
     @Test
