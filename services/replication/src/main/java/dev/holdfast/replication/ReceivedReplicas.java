@@ -2,6 +2,7 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.replication.mirror.Mirrors;
+import dev.holdfast.replication.order.VolumeQueues;
 import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.VolumeDriver;

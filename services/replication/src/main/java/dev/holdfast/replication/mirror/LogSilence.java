@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.mirror;
 
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Whether this node's heartbeats wait for the log, as the guard knows. An older guard never says so: it would end the guests. */
-final class LogSilence implements BooleanSupplier {
+public final class LogSilence implements BooleanSupplier {
 
     /** Shorter than a mirror may take, so a silence that began with the mirror's is known in time. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
@@ -19,7 +19,7 @@ final class LogSilence implements BooleanSupplier {
     private volatile long askedAt = System.nanoTime() - ASK_EVERY.toNanos();
     private volatile boolean isSilent;
 
-    LogSilence(GuardClient guard) {
+    public LogSilence(GuardClient guard) {
         this.guard = guard;
     }
 

@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.order;
 
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.HoldReplication;
@@ -19,10 +19,10 @@ import java.util.function.Function;
  * The orders that were on the log before this process began. An earlier process of the incarnation has carried out most of them.
  * Done again, each snapshot among them would freeze a guest, and the takeover of a mirror would wait behind them. For one thread.
  */
-final class OrderBacklog {
+public final class OrderBacklog {
 
     /** An order, and its place on its topic. */
-    record Entry(GuestOrder order, long offset) {}
+    public record Entry(GuestOrder order, long offset) {}
 
     /** By what they are about, oldest first. Only the newest order of a subject counts. */
     private final SequencedMap<Object, Entry> starts = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ final class OrderBacklog {
     private final List<ReplicateNow> named = new ArrayList<>();
 
     /** Each topic in its order. */
-    void add(GuestOrder order, long offset) {
+    public void add(GuestOrder order, long offset) {
         Entry entry = new Entry(order, offset);
         switch (order) {
             case StartGuest start -> starts.putLast(start.spec().storageName(), entry);
@@ -50,7 +50,7 @@ final class OrderBacklog {
     }
 
     /** Hands out those that may be open, once. The starts come first, because writes wait for them. */
-    List<Entry> takeOpen() {
+    public List<Entry> takeOpen() {
         List<Entry> open = new ArrayList<>(starts.values());
         others.values().stream().filter(entry -> !isOfEarlierRun(entry.order())).forEach(open::add);
         named.removeIf(this::isOfEarlierRun);
@@ -60,7 +60,7 @@ final class OrderBacklog {
     }
 
     /** Hands out each order for a named snapshot that the log shows as not taken, once. The log may still be being read. */
-    List<ReplicateNow> takeAwaited(Function<String, Optional<GuestState>> known) {
+    public List<ReplicateNow> takeAwaited(Function<String, Optional<GuestState>> known) {
         List<ReplicateNow> awaited = named.stream()
                 .filter(order -> known.apply(order.guest()).stream()
                         .flatMap(guest -> guest.snapshots().stream())

@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.order;
 
 import java.time.Duration;
 import java.util.Map;
@@ -10,18 +10,18 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the work on each volume in order, in a thread for each. By storage name: a guest's name may pass to another guest. */
-final class VolumeQueues implements AutoCloseable {
+public final class VolumeQueues implements AutoCloseable {
     private static final Duration AGAIN = Duration.ofSeconds(15);
 
     private final Map<String, ExecutorService> workers = new ConcurrentHashMap<>();
 
     /** @throws RejectedExecutionException once this is closed */
-    void add(String volume, Runnable work) {
+    public void add(String volume, Runnable work) {
         worker(volume).execute(work);
     }
 
     /** Adds another try after a while, unless this is closed by then. */
-    void addLater(String volume, Runnable work) {
+    public void addLater(String volume, Runnable work) {
         ExecutorService worker = worker(volume);
         CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> {
