@@ -82,9 +82,8 @@ class MirrorOutlivesIT {
 
     @Test
     @Order(1)
-    void itWritesOnThroughAStallAndKeepsItsMirrorThroughAGapMeanwhile() throws Exception {
+    void itWritesOnThroughAStallAndKeepsItsMirrorThroughAPauseMeanwhile() throws Exception {
         Mirror before = guest().mirror();
-        String owner = cluster.owner();
         List<ProcessIdentity> qemu = qemu();
         Path log = cluster.processes()
                 .folder()
@@ -107,11 +106,12 @@ class MirrorOutlivesIT {
                 .as("snapshots go on, and shorten the write log")
                 .hasSizeLessThanOrEqualTo(3);
         begun = System.nanoTime();
-        cluster.processes().links().cut(owner, before.node(), Traffic.REPLICATION);
+        // A cut of the links would lose bytes for good, unlike a real network.
+        cluster.machines().signalServices(before.node(), "STOP");
         Waiting.pause(GAP);
-        cluster.processes().links().heal(owner, before.node(), Traffic.REPLICATION);
+        cluster.machines().signalServices(before.node(), "CONT");
         awaitRows();
-        say("a gap of " + GAP.toSeconds() + " s in that stall", begun);
+        say("a pause of its mirror for " + GAP.toSeconds() + " s", begun);
         cluster.healLinks();
 
         awaitProtected();
