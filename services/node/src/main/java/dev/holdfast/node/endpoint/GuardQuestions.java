@@ -8,6 +8,7 @@ import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.PromiseStatus;
+import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks this node's guard directly, which works without the log and before the agent has begun. */
+@Singleton
 public final class GuardQuestions {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardQuestions.class);

@@ -268,11 +268,6 @@ final class NodeBeans {
                 decoder, counting.andThen(fencing::see).andThen(alerts::see).andThen(readiness::see), ids::follow, System::nanoTime);
     }
 
-    @Singleton
-    GuardQuestions guardQuestions(NodeConfig config, NodeFolder folder) {
-        return new GuardQuestions(config, folder);
-    }
-
     @Bean(preDestroy = "close")
     @Singleton
     Metrics metrics(
