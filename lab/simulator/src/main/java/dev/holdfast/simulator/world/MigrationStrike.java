@@ -20,9 +20,23 @@ record MigrationStrike(World world, Requests requests, Chance chance, String gue
     private void await(Migration.Stage stage, long until) {
         GuestState known = world.committed().guests().get(guest);
         if (known != null && known.migration() != null && known.migration().stage() == stage) {
-            world.in(chance.millis(0, 1_200), () -> disturb(known.migration()));
+            if (world.hasPromises && stage == Migration.Stage.COPYING && chance.oneIn(2)) {
+                crashAtHandover(known.migration(), until);
+            } else {
+                world.in(chance.millis(0, 1_200), () -> disturb(known.migration()));
+            }
         } else if (world.now() < until) {
             world.in(100 * Chance.MILLI, () -> await(stage, until));
+        }
+    }
+
+    /** The last steps take milliseconds, which chance would hardly meet. */
+    private void crashAtHandover(Migration migration, long until) {
+        Machine source = world.machine(migration.source().node());
+        if (source.disk.volume(guest).handedOverUnder == migration.source().epoch()) {
+            (chance.oneIn(2) ? source : world.machine(migration.target().node())).crashServices();
+        } else if (world.now() < Math.min(until, world.chaosEnds())) {
+            world.in(3 * Chance.MILLI, () -> crashAtHandover(migration, until));
         }
     }
 

@@ -22,6 +22,7 @@ import dev.holdfast.simulator.world.World;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** One run of a machine that writes all the time: the product's {@link Mirroring} on a simulated node. */
@@ -92,6 +93,7 @@ final class MirroredRun {
 
     void tick() {
         if (!isThere()) {
+            repeatWordWhileAwaited();
             return;
         }
         handover.departIfDue();
@@ -104,6 +106,37 @@ final class MirroredRun {
             world.wrote(start.guest(), life.machine);
         }
         life.in(world.chance.millis(50, 450), this::tick);
+    }
+
+    /** A run that has handed over goes on looking after its end. */
+    private void repeatWordWhileAwaited() {
+        GuestState guest = world.committed().guests().get(start.guest());
+        if (life.leavesGuestsToGuard()
+                && volume().handedOverUnder == start.epoch()
+                && guest != null
+                && guest.openMigration()
+                        .filter(open -> open.source().equals(duty.run()))
+                        .isPresent()) {
+            take(Mirroring.decide(duty, facts(), now()));
+            life.in(Chance.SECOND, this::repeatWordWhileAwaited);
+        }
+    }
+
+    private void repeatWord(Runner to) {
+        Life target = reach(to.node(), to.incarnation());
+        if (target != null) {
+            target.in(
+                    world.chance.millis(1, 4),
+                    () -> Optional.ofNullable(target.replication.machine(start.guest(), to.epoch()))
+                            .ifPresent(run -> run.hearWord(duty.run())));
+        }
+    }
+
+    private void hearWord(Runner source) {
+        if (Mirroring.awaitsWordOf(duty, source) && isThere()) {
+            volume().twinOf = 0;
+            volume().arrivedUnder = start.epoch();
+        }
     }
 
     /** Returns whether the duty has changed. */
@@ -162,8 +195,8 @@ final class MirroredRun {
                 new MirrorFacts.Handover(
                         handover.role(),
                         volume().handedOverUnder == start.epoch(),
-                        isTakenOver && volume().arrivedUnder == start.epoch(),
-                        false));
+                        life.leavesGuestsToGuard() && volume().arrivedUnder == start.epoch(),
+                        life.leavesGuestsToGuard() && volume().loadedUnder == start.epoch()));
     }
 
     private MirrorFacts.LinkStatus linkStatus() {
@@ -202,10 +235,16 @@ final class MirroredRun {
             case MirrorAction.EndMachine _ -> end();
             case MirrorAction.Recover _ -> {
                 volume().isPaused &= !isThere() || life.machine.guard.guests().waits(start.guest());
+                if (volume().arrivedUnder == start.epoch()
+                        && isThere()
+                        && life.machine.guard.guests().resume(start.guest())) {
+                    world.rule("L2_WORD_REPEATED");
+                }
                 isRecovered = true;
                 world.rule("M2_TAKEN_OVER");
             }
-            case MirrorAction.CheckVolume _, MirrorAction.Detach _, MirrorAction.RepeatWord _ -> {}
+            case MirrorAction.RepeatWord(Runner target) -> repeatWord(target);
+            case MirrorAction.CheckVolume _, MirrorAction.Detach _ -> {}
         }
     }
 

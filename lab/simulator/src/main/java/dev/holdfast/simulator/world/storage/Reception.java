@@ -83,6 +83,7 @@ final class Reception {
                         : TaskResult.failed("QEMU has not taken the memory");
             }
             case AWAIT_WORD -> {
+                run.volume().loadedUnder = target.epoch();
                 channel.say(Word.LOADED);
                 task = () -> run.slips(Slip.RUNS_BESIDE_SOURCE) ? TaskResult.DONE : channel.expect(Word.RUN);
             }

@@ -101,6 +101,8 @@ public final class Replication {
                 machines.put(start.guest(), new MirroredRun(life, start));
                 machines.get(start.guest()).tick();
             }
+        } else if (life.leavesGuestsToGuard() && machine.disk.volume(start.guest()).handedOverUnder == start.epoch()) {
+            new MirroredRun(life, start).tick();
         } else if (world.now() < world.chaosEnds() + 600 * Chance.SECOND) {
             life.in(LOOK, () -> awaitRunning(start));
         }

@@ -39,9 +39,10 @@ public final class Volume {
     public long twinOf;
     /** The epoch of the last live migration that live took part in. */
     long migration;
-    /** The last runs that had a relay, that handed their machine over, and that got one. These notes outlast the services. */
+    /** The last runs that had a relay, handed their machine over, loaded one, and got the word. These notes outlast the services. */
     long relayedUnder;
-    long handedOverUnder;
+    public long handedOverUnder;
+    long loadedUnder;
     long arrivedUnder;
     /** By epoch and generation. */
     final Map<String, MirrorLog> logs = new LinkedHashMap<>();
