@@ -11440,7 +11440,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1835445552
+      x-derived-id: 1309909559
       schema:
         type: record
         name: ClusterStateValue
@@ -13354,6 +13354,11 @@ components:
                     type: boolean
                     doc: Whether the other guards promise it nothing until it sends a heartbeat again.
                     default: false
+                  - name: refusedAt
+                    type: long
+                    doc: Offset of the first heartbeat of the refused incarnation, if its guard gives promises. Otherwise
+                      -1.
+                    default: -1
               - type: record
                 name: GuestState
                 doc: A guest as the log shows it.

@@ -41,7 +41,8 @@ class KafkaOutageIT {
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         // First, because this process resolves the nodes' names by the cluster that it has opened last.
-        LocalCluster foreign = LocalCluster.create(folder.resolve("foreign"), Blueprint.of(3, "default").secured(true));
+        LocalCluster foreign = LocalCluster.create(
+                folder.resolve("foreign"), Blueprint.of(3, "default").secured(true));
         foreignAuthority = Files.readString(foreign.folder().node("a").secrets().authority());
         cluster = TestCluster.secured("outage", Duration.ofSeconds(10));
         guests = Untouched.on(cluster);
@@ -57,6 +58,7 @@ class KafkaOutageIT {
 
     @AfterEach
     void allIsWellWithoutAPerson() {
+        cluster.bringUp();
         guests.awaitProtected();
         cluster.await(
                 "status says that all is well",
@@ -106,7 +108,6 @@ class KafkaOutageIT {
             cluster.healLinks();
             cluster.awaitLive(owner, mirror);
         });
-        cluster.start(dead);
     }
 
     @Test

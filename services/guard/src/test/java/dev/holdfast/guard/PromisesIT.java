@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.HeartbeatNotice;
@@ -147,6 +148,28 @@ class PromisesIT {
 
         assertThat(a.machine.marked()).isEmpty();
         assertThat(a.machine.connect().resume().refusal()).contains(Refusal.NOT_ARMED);
+    }
+
+    @Test
+    void theFirstFeedingAfterAChangeOfTheLeaseDoesNotArm() throws IOException {
+        Services c = new Services("c");
+        try (Machine machine = c.machine) {
+            Timing disarmed = TIMING.withLease(Disarming.LEASE);
+            c.announce();
+            c.guard
+                    .beforeHeartbeat(
+                            INCARNATION, new HeartbeatNotice(2, 1, disarmed.lease(), PromiseTimes.of(disarmed)))
+                    .orThrow();
+
+            assertThat(c.guard
+                            .arm(INCARNATION, machine.lease(disarmed.lease()), TIMING.wd())
+                            .refusal())
+                    .contains(Refusal.LEASE_TOO_SHORT);
+            assertThat(c.guard
+                            .arm(INCARNATION, machine.lease(disarmed.lease()), TIMING.wd())
+                            .isGiven())
+                    .isTrue();
+        }
     }
 
     @Test

@@ -48,6 +48,7 @@ public final class NodeEdit {
     public NodeReadiness readiness;
     public GuardReport guard;
     public boolean promisesEnded;
+    public long refusedAt;
 
     public NodeEdit(NodeState node) {
         name = node.name();
@@ -77,6 +78,7 @@ public final class NodeEdit {
         readiness = node.readiness();
         guard = node.guard();
         promisesEnded = node.promisesEnded();
+        refusedAt = node.refusedAt();
     }
 
     /** What every accepted beat says of its node. */
@@ -100,6 +102,6 @@ public final class NodeEdit {
         return new NodeState(
                 name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq,
                 firstSeq, sentAt, silence, guardKind, settingsVersion, running, pool, host, bases,
-                refused, replaced, fencing, roles, watchdog, readiness, guard, promisesEnded);
+                refused, replaced, fencing, roles, watchdog, readiness, guard, promisesEnded, refusedAt);
     }
 }

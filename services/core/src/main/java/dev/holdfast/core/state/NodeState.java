@@ -49,6 +49,7 @@ import java.util.function.Consumer;
  * @param readiness its last check of which guests it can start; null if it never reported one
  * @param guard what its guard promises and hears, as its last beat says; null if it gives no promises
  * @param promisesEnded the other guards promise it nothing until it beats again
+ * @param refusedAt offset of the first beat of the refused incarnation, if its guard gives promises; otherwise -1
  */
 public record NodeState(
         String name,
@@ -77,7 +78,8 @@ public record NodeState(
         WatchdogState watchdog,
         NodeReadiness readiness,
         GuardReport guard,
-        boolean promisesEnded) {
+        boolean promisesEnded,
+        long refusedAt) {
 
     /** So many beats of an incarnation may pass before it has looked at its pool; one that names none then has none. */
     public static final int BEATS_UNTIL_LOOKED = 60;
@@ -96,7 +98,7 @@ public record NodeState(
             WatchdogState watchdog, NodeReadiness readiness) {
         this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
                 sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, fencing, roles, watchdog,
-                readiness, null, false);
+                readiness, null, false, -1);
     }
 
     /** One of which nothing is known that is for virtual machines. */
@@ -273,6 +275,10 @@ public record NodeState(
 
     public NodeState withGuard(GuardReport next) {
         return edit(edit -> edit.guard = next);
+    }
+
+    public NodeState withRefusedAt(long offset) {
+        return edit(edit -> edit.refusedAt = offset);
     }
 
     public NodeState withPromisesEnded(boolean next) {

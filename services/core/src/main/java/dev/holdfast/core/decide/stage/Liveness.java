@@ -148,16 +148,20 @@ public final class Liveness implements Stage {
         if (beat.guard() != null && node.incarnation() != null) {
             // Rule V4: its acknowledgement lets that guard promise again, so the release in an older beat is void.
             GuardReport both = node.guard() == null ? beat.guard().withoutContact() : node.guard().withPromisesOf(beat.guard());
-            turn.observe(state -> state.withNode(state.node(beat.node()).withGuard(both)));
+            long since = beat.incarnation().equals(node.refused()) ? node.refusedAt() : offset;
+            turn.observe(state -> state.withNode(state.node(beat.node()).withGuard(both).withRefusedAt(since)));
         }
         if (node.isCurrent(beat.incarnation())) {
             turn.observe(state -> Observation.signOfLife(state, beat, offset));
         }
     }
 
-    /** Rule V4: a late beat of an incarnation that has ended releases nobody whom its refused successor has promised. */
+    /**
+     * Rule V4: a late beat of an incarnation that has ended releases nobody whom its refused successor has promised. One that was sent
+     * after that refusal is not late: the refused beat came from another machine then.
+     */
     private static void keepPromisesOfRefused(Turn turn, NodeState before, Heartbeat beat) {
-        if (before.guard() != null && before.refused() != null && before.refused().isNewerThan(beat.incarnation())) {
+        if (beat.ackedOffset() < before.refusedAt() && before.refused().isNewerThan(beat.incarnation())) {
             turn.observe(state -> state.withNode(state.node(beat.node()).withGuard(before.guard())));
         }
     }

@@ -9,11 +9,13 @@ import dev.holdfast.core.decide.Devices;
 import dev.holdfast.core.decide.Machine;
 import dev.holdfast.core.event.ClusterEvent.SettingsRefused;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.NodeEvent.BeatRefused;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.NodeEvent.PromisesEnded;
 import dev.holdfast.core.message.OperatorCommand.ConfirmOff;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GivenPromises;
@@ -77,6 +79,24 @@ class PromiseRulesTest {
         assertThat(livenessOfA()).isEqualTo(Liveness.SUSPECT);
 
         passWithoutA(ofSeconds(1));
+        assertThat(livenessOfA()).isEqualTo(Liveness.FENCED);
+    }
+
+    @Test
+    void aRefusedHeartbeatFromAnotherMachineDoesNotKeepAWitnessPromisingForEver() {
+        passWithoutA(ofSeconds(1), "b", "c");
+        Machine b = cluster.machine("b");
+        Incarnation own = b.incarnation;
+        long ackedSeq = b.ackedSeq;
+        b.incarnation = new Incarnation(own.boot() + 1, 1);
+        b.ackedSeq = 0;
+        cluster.beatUnread("b");
+        assertThat(cluster.events(BeatRefused.class)).hasSize(1);
+        b.incarnation = own;
+        b.ackedSeq = ackedSeq;
+
+        passWithoutA(T.plusSeconds(1));
+
         assertThat(livenessOfA()).isEqualTo(Liveness.FENCED);
     }
 
