@@ -35,6 +35,9 @@ public record GuestRow(
 
     private static final State ON_PROMISES = new State("warn", "runs on promises", "ran on promises");
 
+    /** The guard has just said so, also on a page that is old otherwise. */
+    private static final State BY_ITS_GUARD = new State("warn", ON_PROMISES.now(), ON_PROMISES.now());
+
     /**
      * The newest snapshot on another node.
      *
@@ -56,7 +59,7 @@ public record GuestRow(
         return new GuestRow(
                 guest.name(),
                 situation.promised().guests().contains(guest.name())
-                        ? ON_PROMISES
+                        ? BY_ITS_GUARD
                         : state(guest, situation).in(situation),
                 node,
                 guest.phase() instanceof GuestPhase.Running,

@@ -33,6 +33,9 @@ public record NodeRow(
 
     private static final State ON_PROMISES = State.of("warn", "on promises");
 
+    /** The guard has just said so, also on a page that is old otherwise. */
+    private static final State BY_ITS_GUARD = new State("warn", ON_PROMISES.now(), ON_PROMISES.now());
+
     static NodeRow of(NodeState node, Situation situation) {
         Overview overview = situation.overview();
         PoolHealth pool = NodeLines.newest(overview, node);
@@ -47,7 +50,7 @@ public record NodeRow(
         return new NodeRow(
                 node.name(),
                 situation.promised().byNode().containsKey(node.name())
-                        ? ON_PROMISES
+                        ? BY_ITS_GUARD
                         : state(overview, node).in(situation),
                 node.isLive(),
                 Stream.of(votes ? null : "no voter", PowerWords.now(node), node.whyNoGuests())

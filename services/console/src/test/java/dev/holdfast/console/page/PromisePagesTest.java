@@ -38,7 +38,7 @@ class PromisePagesTest {
                         .contains(
                                 "The log stands still, and guests run on promises.", "billing on a. No answer from c.")
                         .doesNotContain("Guests may have stopped"));
-        assertThat(read).contains("data-state=\"old\"");
+        assertThat(read).contains("data-state=\"old\"").doesNotContain("ran on promises", "was on promises");
         assertThat(Site.text(read)).contains("billing runs on promises a", "mail answered");
     }
 }

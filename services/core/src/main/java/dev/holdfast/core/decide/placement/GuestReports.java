@@ -12,6 +12,8 @@ import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Outage;
 
 /** What recovery reported. Reports about a runner that is none any more change nothing. */
@@ -72,9 +74,17 @@ public final class GuestReports {
             return;
         }
         turn.decide(Rule.PROBE, new GuestEvent.GuestAnswering(guest.name(), runner.node(), runner.epoch()));
-        if (guest.outage() != null) {
+        if (guest.outage() != null && !ranOn(guest, turn.state().node(runner.node()))) {
             turn.decide(Rule.PROBE, receipt(turn, guest, runner));
         }
+    }
+
+    /** Services that resume may report an answer before their first heartbeat, which then cancels the outage. */
+    private static boolean ranOn(GuestState guest, NodeState node) {
+        return node.guard() != null
+                && node.liveness() == Liveness.SUSPECT
+                && guest.phase() instanceof GuestPhase.Running running
+                && running.answering();
     }
 
     /**

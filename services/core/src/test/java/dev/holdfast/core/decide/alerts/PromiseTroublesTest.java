@@ -222,6 +222,8 @@ class PromiseTroublesTest {
 
     private void restart(int seconds) {
         silent(RESTARTS, seconds);
+        // New services may report the probe before their first heartbeat.
+        cluster.orders.answers("db", true);
         cluster.machine("a").up = true;
         allReport(WELL, TWO);
     }
