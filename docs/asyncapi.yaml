@@ -2396,14 +2396,14 @@ components:
                                     type:
                                       - 'null'
                                       - Incarnation
-                                    doc: The incarnation of its last ask. Null while that node's heartbeats tell the same.
+                                    doc: 'The incarnation of its last ask. Null: that node''s heartbeats tell the same.'
                                     default: null
                                   - name: clockNs
                                     type:
                                       - 'null'
                                       - long
-                                    doc: That node's witness clock at its last ask, in nanoseconds. Null as the incarnation
-                                      is.
+                                    doc: 'That node''s witness clock at its last ask, in nanoseconds. Null: the incarnation
+                                      is null too.'
                                     default: null
                             doc: The guards that have asked it for promises, by node. A node that is missing is released.
                           - name: covered
@@ -2441,7 +2441,7 @@ components:
                                       type: array
                                       items: string
                                     doc: The IPv4 addresses of its host, beside the node's own.
-                            doc: How it is reached. Null while the others know that.
+                            doc: 'How it is reached. Null: the others know that.'
                             default: null
                     doc: 'What its guard promises and hears. Null: it gives no promises, and so releases every node.'
                     default: null
@@ -5610,8 +5610,8 @@ components:
                     type:
                       - 'null'
                       - long
-                    doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
-                      not begin the order any more. Null before rules 4.
+                    doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
+                      not begin the order any more. Null: the order was decided before rules 4.'
                     default: null
               - type: record
                 name: PowerOnNode
@@ -5641,8 +5641,8 @@ components:
                     type:
                       - 'null'
                       - long
-                    doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
-                      not begin the order any more. Null before rules 4.
+                    doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which on it does
+                      not begin the order any more. Null: the order was decided before rules 4.'
                     default: null
             doc: 'What is said: one of the records this topic carries.'
     fence.reports-value:
@@ -7688,15 +7688,15 @@ components:
                                                   type:
                                                     - 'null'
                                                     - Incarnation
-                                                  doc: The incarnation of its last ask. Null while that node's heartbeats
-                                                    tell the same.
+                                                  doc: 'The incarnation of its last ask. Null: that node''s heartbeats tell
+                                                    the same.'
                                                   default: null
                                                 - name: clockNs
                                                   type:
                                                     - 'null'
                                                     - long
-                                                  doc: That node's witness clock at its last ask, in nanoseconds. Null as
-                                                    the incarnation is.
+                                                  doc: 'That node''s witness clock at its last ask, in nanoseconds. Null:
+                                                    the incarnation is null too.'
                                                   default: null
                                           doc: The guards that have asked it for promises, by node. A node that is missing
                                             is released.
@@ -7736,7 +7736,7 @@ components:
                                                     type: array
                                                     items: string
                                                   doc: The IPv4 addresses of its host, beside the node's own.
-                                          doc: How it is reached. Null while the others know that.
+                                          doc: 'How it is reached. Null: the others know that.'
                                           default: null
                                   doc: 'What its guard promises and hears. Null: it gives no promises, and so releases every
                                     node.'
@@ -10247,8 +10247,8 @@ components:
                             type:
                               - 'null'
                               - long
-                            doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
-                              it does not begin the order any more. Null before rules 4.
+                            doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
+                              it does not begin the order any more. Null: the order was decided before rules 4.'
                             default: null
                       - type: record
                         name: PowerOnNode
@@ -10278,8 +10278,8 @@ components:
                             type:
                               - 'null'
                               - long
-                            doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
-                              it does not begin the order any more. Null before rules 4.
+                            doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which on
+                              it does not begin the order any more. Null: the order was decided before rules 4.'
                             default: null
                       - type: record
                         name: FenceCheckOrdered
@@ -13301,14 +13301,14 @@ components:
                                     type:
                                       - 'null'
                                       - Incarnation
-                                    doc: The incarnation of its last ask. Null while that node's heartbeats tell the same.
+                                    doc: 'The incarnation of its last ask. Null: that node''s heartbeats tell the same.'
                                     default: null
                                   - name: clockNs
                                     type:
                                       - 'null'
                                       - long
-                                    doc: That node's witness clock at its last ask, in nanoseconds. Null as the incarnation
-                                      is.
+                                    doc: 'That node''s witness clock at its last ask, in nanoseconds. Null: the incarnation
+                                      is null too.'
                                     default: null
                             doc: The guards that have asked it for promises, by node. A node that is missing is released.
                           - name: covered
@@ -13346,7 +13346,7 @@ components:
                                       type: array
                                       items: string
                                     doc: The IPv4 addresses of its host, beside the node's own.
-                            doc: How it is reached. Null while the others know that.
+                            doc: 'How it is reached. Null: the others know that.'
                             default: null
                     doc: 'What its guard promises and hears, as its last heartbeat says. Null: it gives no promises.'
                     default: null
@@ -16312,15 +16312,15 @@ components:
                                                         type:
                                                           - 'null'
                                                           - Incarnation
-                                                        doc: The incarnation of its last ask. Null while that node's heartbeats
-                                                          tell the same.
+                                                        doc: 'The incarnation of its last ask. Null: that node''s heartbeats
+                                                          tell the same.'
                                                         default: null
                                                       - name: clockNs
                                                         type:
                                                           - 'null'
                                                           - long
-                                                        doc: That node's witness clock at its last ask, in nanoseconds. Null
-                                                          as the incarnation is.
+                                                        doc: 'That node''s witness clock at its last ask, in nanoseconds.
+                                                          Null: the incarnation is null too.'
                                                         default: null
                                                 doc: The guards that have asked it for promises, by node. A node that is missing
                                                   is released.
@@ -16360,7 +16360,7 @@ components:
                                                           type: array
                                                           items: string
                                                         doc: The IPv4 addresses of its host, beside the node's own.
-                                                doc: How it is reached. Null while the others know that.
+                                                doc: 'How it is reached. Null: the others know that.'
                                                 default: null
                                         doc: 'What its guard promises and hears. Null: it gives no promises, and so releases
                                           every node.'
@@ -18900,8 +18900,8 @@ components:
                                   type:
                                     - 'null'
                                     - long
-                                  doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which
-                                    on it does not begin the order any more. Null before rules 4.
+                                  doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which
+                                    on it does not begin the order any more. Null: the order was decided before rules 4.'
                                   default: null
                             - type: record
                               name: PowerOnNode
@@ -18932,8 +18932,8 @@ components:
                                   type:
                                     - 'null'
                                     - long
-                                  doc: The witness clock of the incarnation that runs the agents, in nanoseconds, from which
-                                    on it does not begin the order any more. Null before rules 4.
+                                  doc: 'The witness clock of the incarnation that runs the agents, in nanoseconds, from which
+                                    on it does not begin the order any more. Null: the order was decided before rules 4.'
                                   default: null
                             - type: record
                               name: FenceCheckOrdered

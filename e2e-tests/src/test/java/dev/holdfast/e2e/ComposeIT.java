@@ -29,7 +29,7 @@ class ComposeIT {
 
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String GUEST = "files";
-    /** All but heartbeat: its end is that of the incarnation, and with it of the guests. */
+    /** All but heartbeat: its orderly stop ends the incarnation, and with it the guests. */
     private static final List<String> RESTARTED = List.of("quorum", "replication", "recovery", "broker");
     private static final ObjectMapper JSON = new ObjectMapper();
 

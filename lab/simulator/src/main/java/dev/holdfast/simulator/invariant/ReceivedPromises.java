@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The promises that have reached one guard, and what they are worth by rule V3. */
-final class ReceivedPromises {
+public final class ReceivedPromises {
     private static final int WITNESSES = 2;
     private static final long NONE = Long.MIN_VALUE / 2;
 
@@ -13,7 +13,7 @@ final class ReceivedPromises {
 
     private long end = NONE;
 
-    void add(LeaseStep.Promised promise) {
+    public void add(LeaseStep.Promised promise) {
         ends.merge(promise.voter(), promise.sentAt() + promise.span().toNanos(), Math::max);
         for (long candidate : ends.values()) {
             int covering = 0;
@@ -27,7 +27,7 @@ final class ReceivedPromises {
     }
 
     /** Until then too few voters are free to testify; the watchdog's time comes before it. */
-    long leaseEnd(long wdNanos) {
+    public long leaseEnd(long wdNanos) {
         return end - wdNanos;
     }
 }

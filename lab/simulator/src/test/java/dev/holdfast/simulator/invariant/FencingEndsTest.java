@@ -8,6 +8,7 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.simulator.invariant.power.FencingEnds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Fault;
-import dev.holdfast.simulator.invariant.FencingEnds;
+import dev.holdfast.simulator.invariant.power.FencingEnds;
 import dev.holdfast.simulator.world.Chance;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.Requests;

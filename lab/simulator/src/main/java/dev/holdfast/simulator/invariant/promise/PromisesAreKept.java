@@ -1,6 +1,8 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.promise;
 
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.simulator.invariant.GuardStep;
+import dev.holdfast.simulator.invariant.Invariant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

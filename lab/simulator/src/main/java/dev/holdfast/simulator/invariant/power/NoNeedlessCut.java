@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.power;
 
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
@@ -9,6 +9,8 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.PowerStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,12 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.power;
 
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.simulator.invariant.GuardStep;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.Run;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,9 +1,12 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.promise;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.simulator.invariant.GuardStep;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.Run;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

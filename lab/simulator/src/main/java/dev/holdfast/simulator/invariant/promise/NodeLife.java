@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.promise;
 
 import dev.holdfast.core.node.Incarnation;
 

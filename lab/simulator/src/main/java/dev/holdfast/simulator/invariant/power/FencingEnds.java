@@ -1,8 +1,10 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.power;
 
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.PowerStep;
 import java.util.List;
 
 /** Power fencing leaves nothing half done: tests give the right verdict and end, orders are closed, and power comes back (F10, F11). */

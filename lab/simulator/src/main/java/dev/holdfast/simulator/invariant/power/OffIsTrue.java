@@ -1,10 +1,12 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.power;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.PowerStep;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.invariant;
+package dev.holdfast.simulator.invariant.promise;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.FenceEvent;
@@ -9,6 +9,10 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.simulator.invariant.GuardStep;
+import dev.holdfast.simulator.invariant.Invariant;
+import dev.holdfast.simulator.invariant.LeaseStep;
+import dev.holdfast.simulator.invariant.ReceivedPromises;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,2 @@
+/** What must hold for power fencing. */
+package dev.holdfast.simulator.invariant.power;

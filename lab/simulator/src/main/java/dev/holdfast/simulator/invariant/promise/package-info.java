@@ -1,0 +1,2 @@
+/** What must hold for promises between guards. */
+package dev.holdfast.simulator.invariant.promise;
