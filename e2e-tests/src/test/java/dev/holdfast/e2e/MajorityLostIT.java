@@ -86,14 +86,15 @@ class MajorityLostIT {
     }
 
     private void whoLostItsLeaseIsNotReadyAndNeedsNoRestart(String node) {
-        // The guard kills first and tells the services afterwards.
-        cluster.await(node + " knows of its lapse", GUARD, () -> measured(node, "holdfast_lease_margin_seconds") == 0);
+        // The guard kills first and tells the services afterwards. The lease by the log and the promises end in either order.
+        cluster.await(node + " knows of its lapse", GUARD, () -> measured(node, "holdfast_lease_margin_seconds") == 0
+                && measured(node, "holdfast_guard_margin_seconds") == 0);
         HttpResponse<String> ready = ask(node, "/ready");
         assertThat(ready.statusCode()).isEqualTo(503);
         assertThat(ready.body()).contains(node + " is not ready: it holds no lease");
         assertThat(ask(node, "/live").statusCode()).isEqualTo(200);
         assertThat(measured(node, "holdfast_quorate")).isZero();
-        assertThat(measured(node, "holdfast_guard_margin_seconds")).isZero();
+        assertThat(measured(node, "holdfast_on_promises")).isZero();
     }
 
     private HttpResponse<String> ask(String node, String path) {
