@@ -2,11 +2,15 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.lab.load.LoadReport;
+import dev.holdfast.operations.local.Waiting;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -110,7 +114,7 @@ class ContainersIT {
     }
 
     @Test
-    void aBrokerWithoutRoomOnItsDiskEndsWithItsNodeAndComesBackWhenThereIsRoom() {
+    void aBrokerWithoutRoomOnItsDiskEndsNoGuestAndComesBackWhenThereIsRoom() {
         String small = ContainerMachines.SMALL_DISK;
         if (!cluster.owner().equals(small)) {
             assertThat(cluster.ask(new OperatorCommand.Switchover(cluster.database(), small)).accepted()).isTrue();
@@ -118,11 +122,23 @@ class ContainersIT {
                     () -> cluster.runner().filter(small::equals).isPresent());
             cluster.awaitReplicated();
         }
-        machines.fillDisk();
+        cluster.awaitCalm();
+        long epoch = cluster.epoch();
+        Incarnation incarnation = cluster.state().orElseThrow().node(small).incarnation();
         try {
-            cluster.awaitAnsweringElsewhere(small);
+            cluster.await("the broker of " + small + " waits for room", AGAIN, () -> {
+                machines.fillDisk();
+                return Compose.answer(cluster.httpOf(small), "/ready").contains("cannot write to");
+            });
+            // A node that had lost its heartbeats with its broker would be fenced by then.
+            Waiting.pause(PromiseRules.WITHOUT_HEARTBEATS.plus(Timing.FAST.silenceUntilFenced()));
+            assertThat(cluster.owner()).isEqualTo(small);
         } finally {
             machines.emptyDisk();
         }
+        new Leaders(cluster).awaitCopies(NODES.size());
+        cluster.awaitCalm();
+        assertThat(cluster.epoch()).as("it was never started anew").isEqualTo(epoch);
+        assertThat(cluster.state().orElseThrow().node(small).incarnation()).isEqualTo(incarnation);
     }
 }

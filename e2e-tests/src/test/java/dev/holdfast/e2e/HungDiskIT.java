@@ -60,11 +60,14 @@ class HungDiskIT {
 
     @Test
     void aGuestAnswersWhileTheDiskUnderTheLeaderOfTheLogHangs() throws Exception {
-        Path log = folder(new Leaders(cluster).awaitTogether()).kafka();
+        String leader = new Leaders(cluster).awaitTogether();
+        Path log = folder(leader).kafka();
 
         below(log).during(() -> {
-            // Under a log that stands still no guest outlives this.
             Thread.sleep(Timing.FAST.leaseAndWd());
+            // Promises would keep the guest under a log that stands still, too.
+            cluster.await("the log takes the heartbeats of the others", Duration.ofSeconds(10),
+                    () -> new Outages(cluster).others(leader).stream().allMatch(this::isQuorate));
             int before = cluster.load().rowsAcknowledged();
             cluster.await("rows are acknowledged", Duration.ofSeconds(50), () -> cluster.load().rowsAcknowledged() > before);
             cluster.await("status names the disk", Duration.ofSeconds(30),
@@ -106,6 +109,10 @@ class HungDiskIT {
             }
             below(folders.toArray(Path[]::new)).measure(folders.stream().map(Path::getFileName).toList() + " of " + node);
         }
+    }
+
+    private boolean isQuorate(String node) {
+        return Compose.answer(cluster.httpOf(node), "/metrics").contains("holdfast_quorate{node=\"" + node + "\"} 1");
     }
 
     private NodeFolder folder(String node) {

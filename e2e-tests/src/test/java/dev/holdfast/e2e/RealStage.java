@@ -177,6 +177,7 @@ final class RealStage {
             case Action.Cut cut -> cluster.cutOff(cut.node());
             case Action.Heal heal -> cluster.healLinks();
             case Action.StallLog stall -> {
+                // The guards are cut too: a node whose guard is heard keeps its power, whatever a stall counts for.
                 cluster.cutAll();
                 Thread.sleep(stall.time());
                 cluster.healLinks();

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Supervisor, guard, services and guests as processes, killed and stopped in turn. Deaths are judged by /proc. */
+/**
+ * Supervisor, guard, services and guests as processes, killed and stopped in turn. Deaths are judged by /proc. These services
+ * announce no heartbeats, like those of release 0.3, so their guests end with them. {@link PromisesIT} has the others.
+ */
 @Tag("long")
 class SupervisorIT {
 

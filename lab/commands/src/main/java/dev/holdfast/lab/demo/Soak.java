@@ -28,7 +28,7 @@ public final class Soak implements AutoCloseable {
     public enum Trouble {
         /** The guest's node loses its power. */
         KILL,
-        /** All processes of a node but its guests stand still, for less than its lease: nobody may notice. */
+        /** The services and the broker of a node stand still for up to 3 s, while its guard runs: nobody may notice. */
         STALL,
         /** The node that holds most roles falls silent, then loses its power. */
         SILENCE,
