@@ -206,6 +206,16 @@ class PromisesIT {
                 return false;
             }
         });
+        GuardClient next = b.machine.connect();
+        Incarnation second = new Incarnation(1, 2);
+        next.begin(new PresentIncarnation(second, SystemClock.INSTANCE.read(), Map.of()))
+                .orThrow();
+        for (long seq = 1; seq <= 2; seq++) {
+            HeartbeatNotice notice = new HeartbeatNotice(seq, 0, TIMING.lease(), PromiseTimes.of(TIMING));
+            assertThat(next.beforeHeartbeat(second, notice).orThrow().report().heard())
+                    .as("before it knows its peers")
+                    .containsKey("a");
+        }
         a.machine.awaitNoneMarked();
     }
 }

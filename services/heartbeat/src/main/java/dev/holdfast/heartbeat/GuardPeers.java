@@ -45,6 +45,7 @@ public final class GuardPeers implements AutoCloseable {
     private final Map<String, GuardContact> contacts = new ConcurrentHashMap<>();
     private final Ticks ticks = new Ticks("guard-peers", () -> LOOK, this::tell);
     private final Map<String, GuardContact> toldContacts = new HashMap<>();
+    private final Map<String, String> knownAddresses = new HashMap<>();
     private volatile ClusterSettings settings;
     private PeerList told;
 
@@ -83,6 +84,9 @@ public final class GuardPeers implements AutoCloseable {
 
     private void tell() {
         PeerList peers = peers();
+        if (peers.address().isEmpty()) {
+            return;
+        }
         if (!peers.equals(told) && isTaken(guard.setPeers(peers))) {
             told = peers;
             toldContacts.clear();
@@ -104,11 +108,16 @@ public final class GuardPeers implements AutoCloseable {
     private PeerList peers() {
         ClusterSettings cluster = settings;
         Map<String, String> addresses = new HashMap<>();
-        cluster.nodes()
-                .forEach(each -> addresses.put(each, places.addressOf(each).orElse("")));
+        cluster.nodes().forEach(each -> addresses.put(each, addressOf(each)));
         String own = Objects.requireNonNullElse(addresses.remove(node), "");
         return new PeerList(
                 cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), refused);
+    }
+
+    /** A lookup reads a file and may fail for a moment. That must not take a path from the guard. */
+    private String addressOf(String other) {
+        places.addressOf(other).ifPresent(found -> knownAddresses.put(other, found));
+        return knownAddresses.getOrDefault(other, "");
     }
 
     /** While the interfaces are not known, the guard keeps the paths that it has. */

@@ -133,7 +133,7 @@ public final class NodeMain {
             say("node " + config.node() + " restarts on its new address " + address);
             // A node without guests was drained for the move, and only a new incarnation takes guests again.
             GuardLook guard = GuardLook.of(folder.run());
-            MOVES_WITH_GUESTS.set(guard.outlivesServices() && guard.guests() > 0);
+            MOVES_WITH_GUESTS.set(guard.bearsReload() && guard.guests() > 0);
             System.exit(EXIT_MOVED);
         });
     }

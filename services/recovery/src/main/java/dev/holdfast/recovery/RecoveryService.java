@@ -34,7 +34,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +78,7 @@ public final class RecoveryService implements AutoCloseable {
     private final Map<String, GuestWorker> workers = new ConcurrentHashMap<>();
     /** Of each guest by its last start. */
     private final Map<String, Duration> graces = new ConcurrentHashMap<>();
+    private final OrderRefusals refusals = new OrderRefusals();
     private volatile boolean stopping;
     private final ReadingLoop loop;
     /** Apart from the loop, which must never wait for a disk. */
@@ -138,9 +142,15 @@ public final class RecoveryService implements AutoCloseable {
     }
 
     private void read() {
-        // Before the poll: a log that refuses this reader is no failure of recovery.
-        guard.checkIn(node.incarnation());
-        reader.pollKept(checkIn, keptOrders).forEach(this::take);
+        if (!refusals.lasts(clock.get())) {
+            guard.checkIn(node.incarnation());
+        }
+        try {
+            reader.pollKept(checkIn, keptOrders).forEach(this::take);
+        } catch (OffsetOutOfRangeException | AuthorizationException | AuthenticationException refused) {
+            refusals.refused(new ProcessTable.OfGuard(guard).isOnPromises(), clock.get());
+            throw refused;
+        }
     }
 
     private void take(Received received) {

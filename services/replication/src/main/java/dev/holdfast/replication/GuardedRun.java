@@ -21,9 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One run of a guest under the guard, with its owner's freeze and thaw commands around each pause if there are any. */
 final class GuardedRun implements OwnedProcess {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedRun.class);
 
     private final StartGuest start;
     private final GuardClient guard;
@@ -46,6 +50,11 @@ final class GuardedRun implements OwnedProcess {
     @Override
     public void takeUp() {
         agent.ifPresent(AgentHook::takeUp);
+        FreezeHook hook = start.spec().replication().hook();
+        if (hook != null && !hook.thaw().isEmpty() && pauses.isOpen()) {
+            // The process before this one ended between the guest's own commands.
+            run("thaw", hook.thaw(), hook.timeout()).ifPresent(why -> LOG.warn("cannot thaw {}: {}", start.guest(), why));
+        }
     }
 
     @Override

@@ -345,7 +345,7 @@ public final class GuardProcess {
         ServicesState state = services.look(now);
         promises.ask(state == ServicesState.RESTARTING && machine.diskHangs() > 0 ? ServicesState.DISK_HANGS : state, now);
         in(promises.interval().toNanos(), this::ask);
-        if (armedBy != null && (services.heartbeatHangs(now) || services.recoveryHangs((Watch.Armed) watch, now))) {
+        if (armedBy != null && (services.heartbeatHangs(now) || services.restartsRecovery((Watch.Armed) watch, now))) {
             world.rule("HUNG_SERVICES_KILLED");
             machine.crashServices();
         }

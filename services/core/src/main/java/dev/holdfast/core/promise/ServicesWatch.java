@@ -8,11 +8,14 @@ public final class ServicesWatch {
     private static final Duration AWAY = Duration.ofSeconds(3);
     private static final Duration HUNG = Duration.ofSeconds(20);
     private static final Duration RECOVERY_SILENT = Duration.ofSeconds(15);
+    private static final Duration BETWEEN_RESTARTS = Duration.ofMinutes(10);
 
+    private Duration recoveryRestartedAt;
     private Duration spokeAt;
     private Duration announcedAt;
     /** A beat is at most a third of it. */
     private Duration span = Duration.ZERO;
+
     private long lastSeq;
     private long ackedSeq;
     /** The services are back when this heartbeat is acknowledged. */
@@ -59,11 +62,22 @@ public final class ServicesWatch {
 
     /** Whether recovery cannot carry out orders. The node then sends no heartbeats, and its guests run on promises. */
     public static boolean isRecoverySilent(Watch.Armed armed, Duration now) {
-        return isLonger(now.minus(armed.checkedIn()), RECOVERY_SILENT, armed.wd().multipliedBy(Watch.CHECK_IN_WITHIN_WD));
+        return isLonger(
+                now.minus(armed.checkedIn()), RECOVERY_SILENT, armed.wd().multipliedBy(Watch.CHECK_IN_WITHIN_WD));
     }
 
-    public boolean recoveryHangs(Watch.Armed armed, Duration now) {
-        return isRecoverySilent(armed, now) && isLonger(now.minus(armed.checkedIn()), HUNG, span);
+    /**
+     * Whether to kill the process of a silent recovery now. If that has not helped, the node stays silent and is fenced: each restart
+     * would let it send heartbeats for a moment, and so keep its promises for ever.
+     */
+    public boolean restartsRecovery(Watch.Armed armed, Duration now) {
+        boolean hangs = isRecoverySilent(armed, now) && isLonger(now.minus(armed.checkedIn()), HUNG, span);
+        if (!hangs
+                || recoveryRestartedAt != null && now.minus(recoveryRestartedAt).compareTo(BETWEEN_RESTARTS) < 0) {
+            return false;
+        }
+        recoveryRestartedAt = now;
+        return true;
     }
 
     private static boolean isLonger(Duration time, Duration one, Duration other) {

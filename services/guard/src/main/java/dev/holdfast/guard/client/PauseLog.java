@@ -70,6 +70,12 @@ public final class PauseLog {
         return Duration.ofNanos(paused);
     }
 
+    /** Whether a pause is open still, as after its service was killed. */
+    public boolean isOpen() {
+        long now = System.nanoTime();
+        return spans().stream().anyMatch(span -> span.until() - span.from() == LONGEST.toNanos() && span.until() > now);
+    }
+
     record Span(long from, long until) {}
 
     List<Span> spans() {

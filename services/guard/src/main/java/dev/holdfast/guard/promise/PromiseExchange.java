@@ -49,11 +49,13 @@ public final class PromiseExchange {
     private final HeardFile heardFile;
     /** Null until the peers are set. */
     private PeerSockets sockets;
+
     private int needed = 1;
     private Duration configuredAt = Duration.ZERO;
     private PresentIncarnation present;
     /** Null until the present incarnation announces a heartbeat. That of an older release never does. */
     private GuardLease lease;
+
     private boolean paused;
     private boolean wasOnPromises;
     private Duration nextAsk = Duration.ZERO;
@@ -73,7 +75,11 @@ public final class PromiseExchange {
     public void setPeers(PeerList list, Duration now) throws IOException {
         if (sockets == null) {
             sockets = new PeerSockets(
-                    list.cluster(), node, list.port(), (other, datagram, answer) -> inbox.post(new Arrival(other, datagram, answer)), log);
+                    list.cluster(),
+                    node,
+                    list.port(),
+                    (other, datagram, answer) -> inbox.post(new Arrival(other, datagram, answer)),
+                    log);
             heardFile.start();
         }
         peers.set(list);
@@ -111,9 +117,13 @@ public final class PromiseExchange {
         lease = lease == null ? GuardLease.first(notice) : lease.beforeHeartbeat(notice, now);
         paused = false;
         Map<String, HeardGuard> heard = given.beforeHeartbeat(notice, witnessClock.now());
-        given.keepOnly(peers.nodes());
+        if (sockets != null) {
+            // Not before the peers are set: that would forget what an earlier guard has heard.
+            given.keepOnly(peers.nodes());
+        }
         String key = sockets == null ? null : sockets.publicKey();
-        return new GuardReport(heard, isCovered(now), peers.report(now), key == null ? null : peers.contactToTell(key, now));
+        return new GuardReport(
+                heard, isCovered(now), peers.report(now), key == null ? null : peers.contactToTell(key, now));
     }
 
     /** Changes nothing. */
@@ -159,7 +169,10 @@ public final class PromiseExchange {
         nextAsk = now.plus(lease.times().interval());
         if (lease.isOnPromises(needed, now) != wasOnPromises) {
             wasOnPromises = !wasOnPromises;
-            log.accept(wasOnPromises ? "no heartbeat is acknowledged: the guests run on promises" : "the guests no longer run on promises");
+            log.accept(
+                    wasOnPromises
+                            ? "no heartbeat is acknowledged: the guests run on promises"
+                            : "the guests no longer run on promises");
         }
         if (paused || sockets == null) {
             return;
@@ -184,7 +197,9 @@ public final class PromiseExchange {
         boolean counts = armed && lease != null;
         if (datagram.kind() == Datagram.Kind.ASK) {
             boolean promised = answer(arrival.node(), datagram.ask(), counts);
-            arrival.answer().accept(new Datagram(promised ? Datagram.Kind.YES : Datagram.Kind.NO, datagram.path(), datagram.ask()));
+            arrival.answer()
+                    .accept(new Datagram(
+                            promised ? Datagram.Kind.YES : Datagram.Kind.NO, datagram.path(), datagram.ask()));
         } else if (datagram.kind() == Datagram.Kind.YES
                 && counts
                 && datagram.ask().incarnation().equals(present.incarnation())

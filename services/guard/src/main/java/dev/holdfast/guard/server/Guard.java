@@ -215,7 +215,7 @@ final class Guard {
         if (holdsLease() && now.compareTo(promises.nextAsk()) >= 0) {
             renew(false, now);
             promises.ask(disks.judge(servicesWatch.look(now)), now);
-            services.killIfHung(armedBy != null && servicesWatch.heartbeatHangs(now), servicesWatch.recoveryHangs((Watch.Armed) watch, now));
+            services.killIfHung(armedBy != null && servicesWatch.heartbeatHangs(now), servicesWatch.restartsRecovery((Watch.Armed) watch, now));
         }
         guests.tick(now);
         if (sweep != null && now.compareTo(sweep.nextLook()) >= 0 && sweep.look(now) && guests.isEmpty()) {

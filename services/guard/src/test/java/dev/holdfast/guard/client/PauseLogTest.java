@@ -14,6 +14,15 @@ class PauseLogTest {
     private Path run;
 
     @Test
+    void theNextProcessSeesAPauseThatWasNeverEnded(@TempDir Path run) {
+        PauseLog.Entry entry = new PauseLog(run, "db", 1).begin();
+        assertThat(new PauseLog(run, "db", 1).isOpen()).isTrue();
+
+        entry.end();
+        assertThat(new PauseLog(run, "db", 1).isOpen()).isFalse();
+    }
+
+    @Test
     void pausesThatOverlapCountOnce() {
         PauseLog writer = log(1);
         writer.begin();

@@ -61,7 +61,7 @@ public final class TimingEdit {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example lease=12s. "
-                    + "To set all values, use --profile rapid, fast, default, careful or quick");
+                    + "To set all values, use --profile fast, default, careful, quick or rapid");
         }
         String key = assignment.substring(0, equals);
         String value = assignment.substring(equals + 1);
