@@ -20,7 +20,7 @@ import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Onlooker;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

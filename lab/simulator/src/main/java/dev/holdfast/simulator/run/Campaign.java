@@ -2,9 +2,9 @@ package dev.holdfast.simulator.run;
 
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.mutation.Parts;
-import dev.holdfast.simulator.world.Coverage;
+import dev.holdfast.simulator.world.engine.Coverage;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.holdfast.simulator.run;
 
 import dev.holdfast.simulator.fault.Planned;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.util.List;
 import java.util.Set;
 

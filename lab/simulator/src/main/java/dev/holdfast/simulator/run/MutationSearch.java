@@ -3,7 +3,7 @@ package dev.holdfast.simulator.run;
 import dev.holdfast.simulator.mutation.Mutation;
 import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.util.Set;
 
 /** Looks for a run that shows a mutation, among a bounded number of seeds. */

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;

@@ -3,6 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.storage.Disk;
 import dev.holdfast.simulator.world.storage.Pools;
 import dev.holdfast.simulator.world.storage.Volume;

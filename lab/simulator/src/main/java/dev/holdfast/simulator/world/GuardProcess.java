@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.guard.Refusal;

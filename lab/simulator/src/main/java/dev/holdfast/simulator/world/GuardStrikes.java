@@ -3,6 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.fault.Planned;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

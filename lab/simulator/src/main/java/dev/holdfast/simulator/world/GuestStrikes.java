@@ -2,6 +2,7 @@ package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 
 /** What guests do on an ordinary day, and nodes that cannot start them. */

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.GuestDuty;
 import dev.holdfast.core.agent.GuestHost;
 import dev.holdfast.core.agent.GuestRunner;

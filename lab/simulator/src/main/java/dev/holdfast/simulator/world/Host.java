@@ -6,6 +6,7 @@ import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.agent.Feeder;
 import dev.holdfast.core.agent.GuestHost;

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.fault.Planned;
 import dev.holdfast.simulator.world.log.Topic;
 import java.util.function.BooleanSupplier;

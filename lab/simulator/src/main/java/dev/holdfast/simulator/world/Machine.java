@@ -1,5 +1,7 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Clock;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.event.FenceEvent.FenceNode;

@@ -4,6 +4,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 import java.util.Optional;
 

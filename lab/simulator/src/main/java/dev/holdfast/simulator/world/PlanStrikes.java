@@ -8,6 +8,7 @@ import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;

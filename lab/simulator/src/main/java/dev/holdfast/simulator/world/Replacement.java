@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;

@@ -1,5 +1,8 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Story;
+import dev.holdfast.simulator.world.engine.Coverage;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;

@@ -1,5 +1,8 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Story;
+import dev.holdfast.simulator.world.engine.Coverage;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;

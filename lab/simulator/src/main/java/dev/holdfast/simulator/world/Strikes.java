@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.FenceReport;

@@ -1,5 +1,6 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 
 /**

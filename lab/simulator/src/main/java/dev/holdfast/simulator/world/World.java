@@ -1,5 +1,9 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.simulator.world.engine.Story;
+import dev.holdfast.simulator.world.engine.Coverage;
+import dev.holdfast.simulator.world.engine.Scheduler;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;

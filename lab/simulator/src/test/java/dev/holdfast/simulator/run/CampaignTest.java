@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

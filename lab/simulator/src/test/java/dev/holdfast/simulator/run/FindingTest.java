@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.mutation.Mutation;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

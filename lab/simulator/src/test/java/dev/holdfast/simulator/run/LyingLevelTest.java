@@ -7,7 +7,7 @@ import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Mutation;
 import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Simulation;
-import dev.holdfast.simulator.world.Story;
+import dev.holdfast.simulator.world.engine.Story;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

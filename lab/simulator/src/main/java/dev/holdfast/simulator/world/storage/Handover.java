@@ -11,7 +11,7 @@ import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.mutation.Parts.Slip;
-import dev.holdfast.simulator.world.Chance;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.storage.MigrationChannel.Word;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

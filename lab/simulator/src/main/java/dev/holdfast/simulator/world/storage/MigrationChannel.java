@@ -1,8 +1,8 @@
 package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.migration.TaskResult;
-import dev.holdfast.simulator.world.Chance;
 import dev.holdfast.simulator.world.Life;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -2,7 +2,7 @@ package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
-import dev.holdfast.simulator.world.Chance;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.World;
 import java.util.List;

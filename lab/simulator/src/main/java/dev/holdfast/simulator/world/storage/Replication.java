@@ -13,7 +13,7 @@ import dev.holdfast.core.volume.ReplicaFloor.Purpose;
 import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.VolumeChange;
-import dev.holdfast.simulator.world.Chance;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.World;

@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +28,12 @@ public final class Story {
         return new Story(true);
     }
 
-    void tell(long nanos, Supplier<String> what) {
+    public void tell(long nanos, Supplier<String> what) {
         tell(nanos, what, false);
     }
 
     /** @param routine whether it happens all the time and only tells something shortly before the end */
-    void tell(long nanos, Supplier<String> what, boolean routine) {
+    public void tell(long nanos, Supplier<String> what, boolean routine) {
         if (kept) {
             lines.add(new Line(nanos, what.get(), routine));
         }

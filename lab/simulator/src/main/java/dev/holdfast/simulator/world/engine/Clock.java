@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
 import java.time.Duration;
 
@@ -16,7 +16,7 @@ public final class Clock {
     private long suspendedAt = -1;
 
     /** @param uptime what both show now: no two machines boot at one moment */
-    Clock(Scheduler scheduler, double rate, long uptime) {
+    public Clock(Scheduler scheduler, double rate, long uptime) {
         this.scheduler = scheduler;
         this.rate = rate;
         this.fixedAt = scheduler.now();
@@ -24,12 +24,12 @@ public final class Clock {
     }
 
     /** Goes on while the machine is suspended. */
-    long boot() {
+    public long boot() {
         return bootThen + (long) ((scheduler.now() - fixedAt) * rate);
     }
 
     /** Stands still while the machine is suspended. */
-    long raw() {
+    public long raw() {
         return boot() - suspendedFor - (suspendedAt < 0 ? 0 : boot() - suspendedAt);
     }
 
@@ -39,21 +39,21 @@ public final class Clock {
     }
 
     /** The world's time when the clock that goes on will show that. */
-    long worldAt(long boot) {
+    public long worldAt(long boot) {
         return scheduler.now() + (long) Math.ceil((boot - boot()) / rate) + 1;
     }
 
-    void drift(double newRate) {
+    public void drift(double newRate) {
         bootThen = boot();
         fixedAt = scheduler.now();
         rate = newRate;
     }
 
-    void suspended() {
+    public void suspended() {
         suspendedAt = boot();
     }
 
-    void resumed() {
+    public void resumed() {
         suspendedFor += boot() - suspendedAt;
         suspendedAt = -1;
     }

@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,11 +9,11 @@ public final class Coverage {
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, Long> rules = new TreeMap<>();
 
-    void fault(String id) {
+    public void fault(String id) {
         faults.merge(id, 1L, Long::sum);
     }
 
-    void rule(String name) {
+    public void rule(String name) {
         rules.merge(name, 1L, Long::sum);
     }
 

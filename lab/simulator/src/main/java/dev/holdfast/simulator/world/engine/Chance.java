@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,7 +12,7 @@ public class Chance {
     private final SplittableRandom random;
 
     /** Nothing is left to chance: whatever takes time takes the middle of what it may take, and nothing fails. */
-    static Chance none() {
+    public static Chance none() {
         return new Chance(0) {
 
             @Override
@@ -31,7 +31,7 @@ public class Chance {
             }
 
             @Override
-            double lean() {
+            public double lean() {
                 return 0;
             }
 
@@ -42,7 +42,7 @@ public class Chance {
         };
     }
 
-    Chance(long seed) {
+    public Chance(long seed) {
         // Neighbouring seeds must not give neighbouring runs.
         this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 0x632BE59BD9B4E019L);
     }
@@ -65,7 +65,7 @@ public class Chance {
     }
 
     /** From -1 to 1. */
-    double lean() {
+    public double lean() {
         return random.nextDouble() * 2 - 1;
     }
 
@@ -73,7 +73,7 @@ public class Chance {
         return items.get(random.nextInt(items.size()));
     }
 
-    long seed() {
+    public long seed() {
         return random.nextLong();
     }
 }

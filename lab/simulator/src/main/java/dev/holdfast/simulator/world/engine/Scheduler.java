@@ -1,4 +1,4 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
 import java.util.Arrays;
 
@@ -18,27 +18,27 @@ public final class Scheduler {
     private long trace = 17;
 
     /** Virtual nanoseconds since the beginning. */
-    long now() {
+    public long now() {
         return now;
     }
 
     /** How much has happened. */
-    long happened() {
+    public long happened() {
         return happened;
     }
 
     /** A hash of everything that happened so far: equal for equal runs. */
-    long trace() {
+    public long trace() {
         return trace;
     }
 
     /** Makes a fact part of the trace. */
-    void mark(long fact) {
+    public void mark(long fact) {
         trace = (trace ^ fact) * 0x9E3779B97F4A7C15L;
         trace ^= trace >>> 29;
     }
 
-    void in(long nanos, Runnable event) {
+    public void in(long nanos, Runnable event) {
         at(now + nanos, event);
     }
 
@@ -63,19 +63,19 @@ public final class Scheduler {
     }
 
     /** Whether anything is left to happen before that time. */
-    boolean isDue(long time) {
+    public boolean isDue(long time) {
         return size > 0 && times[0] < time;
     }
 
     /** Goes on to that time if nothing is left to happen before it. */
-    void advanceTo(long time) {
+    public void advanceTo(long time) {
         if (!isDue(time)) {
             now = Math.max(now, time);
         }
     }
 
     /** Lets the next thing happen; false if nothing is left. */
-    boolean next() {
+    public boolean next() {
         if (size == 0) {
             return false;
         }
