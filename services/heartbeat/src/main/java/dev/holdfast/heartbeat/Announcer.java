@@ -64,7 +64,10 @@ public final class Announcer implements Beating.PromisingGuard {
         PromiseStatus status = last.status();
         Duration age = clock.now().minus(last.at());
         return Optional.of(new PromiseStatus(
-                        status.report(), status.left().minus(age), status.unacknowledged().plus(age), status.onPromises()))
+                        status.report(),
+                        status.left().minus(age),
+                        status.unacknowledged().plus(age),
+                        status.onPromises()))
                 .filter(now -> now.left().isPositive());
     }
 }

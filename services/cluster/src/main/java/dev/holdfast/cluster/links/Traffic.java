@@ -22,7 +22,8 @@ public enum Traffic {
         return Arrays.stream(values())
                 .filter(traffic -> traffic.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("traffic = '" + word + "': must be kafka, guard or replication"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("traffic = '" + word + "': must be kafka, guard or replication"));
     }
 
     public String word() {

@@ -42,7 +42,14 @@ public record GuardLease(
     /** Before the first heartbeat of an incarnation. It is worth nothing until the guard is armed. */
     public static GuardLease first(HeartbeatNotice notice) {
         return new GuardLease(
-                Duration.ZERO, notice.lease(), false, Duration.ZERO, notice.times(), notice.times(), notice.seq(), Map.of());
+                Duration.ZERO,
+                notice.lease(),
+                false,
+                Duration.ZERO,
+                notice.times(),
+                notice.times(),
+                notice.seq(),
+                Map.of());
     }
 
     /** How many of the other voters must promise, so that any K witnesses include one of them. */
@@ -57,7 +64,14 @@ public record GuardLease(
         boolean counts = notice.ackedSeq() >= since || next.span().compareTo(times.span()) <= 0;
         boolean changed = lengthChanged || !notice.lease().equals(length);
         return new GuardLease(
-                earlier(logEnd, now.plus(notice.lease())), notice.lease(), changed, wd, counts ? next : times, next, since, promises);
+                earlier(logEnd, now.plus(notice.lease())),
+                notice.lease(),
+                changed,
+                wd,
+                counts ? next : times,
+                next,
+                since,
+                promises);
     }
 
     /**
@@ -70,7 +84,8 @@ public record GuardLease(
 
     /** An outdated feeding renews nothing. */
     public GuardLease fed(Duration left, Duration newWd, Duration now) {
-        return new GuardLease(isOutdated(left) ? logEnd : now.plus(left), length, false, newWd, times, named, namedSince, promises);
+        return new GuardLease(
+                isOutdated(left) ? logEnd : now.plus(left), length, false, newWd, times, named, namedSince, promises);
     }
 
     /** That voter has answered the ask with "yes". */

@@ -53,7 +53,8 @@ public record Datagram(Kind kind, int path, Ask ask) {
     static Optional<Datagram> read(ByteBuffer bytes, Mac mac) {
         mac.update(bytes.array(), 0, SIGNED_BYTES);
         byte[] signature = Arrays.copyOfRange(bytes.array(), SIGNED_BYTES, BYTES);
-        if (!MessageDigest.isEqual(mac.doFinal(), signature) || bytes.position(Long.BYTES).get() != VERSION) {
+        if (!MessageDigest.isEqual(mac.doFinal(), signature)
+                || bytes.position(Long.BYTES).get() != VERSION) {
             return Optional.empty();
         }
         int kind = Byte.toUnsignedInt(bytes.get());

@@ -42,12 +42,15 @@ final class HeardFile {
     Map<String, Ask> read() {
         Map<String, Ask> asks = new HashMap<>();
         try {
-            for (String line : Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.<String>of()) {
+            for (String line :
+                    Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.<String>of()) {
                 if (line.matches("\\S+ [1-9]\\d{0,17}\\.[1-9]\\d{0,17} \\d{1,18} \\.")) {
                     String[] words = line.split(" ", -1);
                     Duration clock = Duration.ofNanos(Long.parseLong(words[2])).plus(EVERY);
                     Duration none = Duration.ZERO;
-                    asks.put(words[0], new Ask(Incarnation.parse(words[1]), none, none, none, clock, ServicesState.RUNNING, true));
+                    asks.put(
+                            words[0],
+                            new Ask(Incarnation.parse(words[1]), none, none, none, clock, ServicesState.RUNNING, true));
                 }
             }
         } catch (IOException failed) {
@@ -65,7 +68,8 @@ final class HeardFile {
         StringBuilder text = new StringBuilder();
         heard.forEach((node, guard) -> {
             if (guard.clock() != null) {
-                text.append(node + " " + guard.incarnation() + " " + guard.clock().toNanos() + " .\n");
+                text.append(
+                        node + " " + guard.incarnation() + " " + guard.clock().toNanos() + " .\n");
             }
         });
         next.clear();

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 final class PeerSockets {
     /** Strangers who flood one socket do not starve the others. */
     private static final int READS_PER_TURN = 64;
+
     private static final int MOST_TASKS = 1024;
 
     /** Is called on the sockets' thread. */

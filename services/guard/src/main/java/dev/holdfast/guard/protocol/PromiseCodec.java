@@ -75,7 +75,9 @@ final class PromiseCodec {
     }
 
     private static void write(HeardGuard guard, WireOut out) {
-        out.flag(guard.promised()).duration(guard.unheard()).tag(guard.services().ordinal());
+        out.flag(guard.promised())
+                .duration(guard.unheard())
+                .tag(guard.services().ordinal());
         out.incarnationOrNull(guard.incarnation()).flag(guard.clock() != null);
         if (guard.clock() != null) {
             out.duration(guard.clock());

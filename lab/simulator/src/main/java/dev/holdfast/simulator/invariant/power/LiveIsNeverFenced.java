@@ -6,7 +6,6 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.Invariant;
-import dev.holdfast.simulator.invariant.power.OffIsTrue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
