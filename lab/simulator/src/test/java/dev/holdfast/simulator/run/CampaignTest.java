@@ -31,7 +31,7 @@ class CampaignTest {
 
     /** In 740, a node that ran on promises joins anew, and is lost before its guest starts again. */
     @ParameterizedTest
-    @ValueSource(longs = {740})
+    @ValueSource(longs = {740, 877, 1926})
     void rareCoincidencesWithPromisesEndWell(long seed) {
         Told told = new Told();
 

@@ -172,7 +172,7 @@ public final class PromisesKeepGuests extends Invariant {
         require(deaf >= WITNESSES, decision.event().summary() + ", while its guard is heard");
     }
 
-    /** Promises begin again by themselves after every fault. */
+    /** Promises begin again by themselves after every fault. The state does not follow a node whose heartbeats are refused. */
     @Override
     public Optional<String> pending(ClusterState state) {
         List<NodeState> promising = state.nodes().values().stream()
@@ -181,6 +181,7 @@ public final class PromisesKeepGuests extends Invariant {
         long voters =
                 promising.stream().filter(node -> state.isVoter(node.name())).count();
         return promising.stream()
+                .filter(node -> !node.incarnation().equals(node.refused()))
                 .filter(node -> state.settings().voters().size() - voters < WITNESSES
                         && !node.guard().covered())
                 .map(node -> node.name() + " gets no promises in a repaired cluster")

@@ -38,8 +38,18 @@ public final class DataLoss {
         return behind.compareTo(beat) < 0 ? beat : behind;
     }
 
-    /** What going back to that copy loses: the time since the next run began. Null if the clocks cannot be compared. */
+    /**
+     * What going back to that copy loses; null if the clocks cannot be compared. It holds all that a replica of its own run holds,
+     * which is the closer bound when the owner's heartbeats stopped before its snapshots did.
+     */
     static Duration since(ClusterState state, GuestState guest, PreviousCopy copy) {
+        Duration loss = sinceNextRun(state, guest, copy);
+        Snapshot replica = guest.replicas().get(copy.node());
+        Duration ofReplica = replica != null && replica.epoch() == copy.epoch() ? of(state, guest, replica) : null;
+        return loss != null && ofReplica != null && ofReplica.compareTo(loss) < 0 ? ofReplica : loss;
+    }
+
+    private static Duration sinceNextRun(ClusterState state, GuestState guest, PreviousCopy copy) {
         LastWriter writer = guest.lastWriter();
         boolean sameClock = writer.lastSentAt() != null
                 && writer.node().equals(copy.next().node())
