@@ -123,7 +123,7 @@ final class NextRelease {
         String kept = replace(text, "Replaced replaced;\n", "Replaced replaced;\n    String release;\n");
         kept = replace(kept, "replaced = node.replaced();", "replaced = node.replaced();\n        release = node.release();");
         kept = replace(kept, "sentAt = beat.sentAt();", "sentAt = beat.sentAt();\n        release = beat.release();");
-        return replace(kept, "watchdog, readiness);", "watchdog, readiness, release);");
+        return kept.replaceFirst("(return new NodeState\\([^;]*)\\);", "$1, release);");
     }
 
     private static String replace(String text, String old, String now) {
