@@ -230,7 +230,7 @@ final class Mistakes {
         return new Rules() {
             @Override
             ClusterState decide(ClusterState state, Heartbeat beat) {
-                return super.decide(state.withNode(state.node(beat.node()).withRefused(null)), beat);
+                return super.decide(state.withNode(state.node(beat.node()).withRefusedAt(-1)), beat);
             }
         };
     }

@@ -138,8 +138,8 @@ final class Reader {
             Witness.Word word = knowledge.words().get(place);
             state = decide(state, ofWitness(place, word, false, 1));
             if (word.refused() > 0) {
-                state = state.withNode(
-                        state.node(WITNESSES.get(place)).withRefused(new Incarnation(1, word.refused())));
+                Witness.Word successor = new Witness.Word(word.refused(), 0, word.promises(), Duration.ZERO);
+                state = decide(state, ofWitness(place, successor, true, 1));
             }
         }
         if (!knowledge(state).equals(knowledge)) {
