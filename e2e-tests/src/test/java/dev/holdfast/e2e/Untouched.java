@@ -15,6 +15,8 @@ import dev.holdfast.operations.request.Operator;
 import dev.holdfast.setup.local.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +66,7 @@ final class Untouched implements AutoCloseable {
         @Override
         public void answering(Gap gap) {
             gaps.add(gap);
+            System.out.printf("%s a silence of %d ms ends%n", LocalTime.now(ZoneOffset.UTC), gap.length().toMillis());
         }
 
         /** Zero for one too short to be noticed. */

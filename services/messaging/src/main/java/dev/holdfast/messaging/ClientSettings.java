@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * Settings of every Kafka client of Holdfast: tuned so that the loss of a broker is noticed within about a second,
- * because every LEASE must survive it. Measured; see docs/benchmarks.md.
+ * because a failover waits for it. Measured; see docs/benchmarks.md.
  *
  * @param bootstrap comma-separated host:port of all brokers
  * @param clientId begins the id of every client made with these, for the broker's logs
@@ -109,6 +109,8 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        // With more, Kafka's sender spins while a batch waits for the answers to earlier ones that are being retried.
+        settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         // A thread that beats must not stand still in one send for so long that its lease is lost.
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, Math.min(LONGEST_BLOCK_MS, giveUpAfter.toMillis() / 2));
         settings.put(

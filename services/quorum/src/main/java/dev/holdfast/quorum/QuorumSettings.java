@@ -60,6 +60,7 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         settings.put(StreamsConfig.mainConsumerPrefix("max.poll.records"), RECORDS_AT_ONCE);
         settings.put(StreamsConfig.mainConsumerPrefix("max.partition.fetch.bytes"), FETCH_BYTES);
         settings.put(StreamsConfig.mainConsumerPrefix("max.poll.interval.ms"), LONGEST_BETWEEN_POLLS_MS);
+        settings.put(StreamsConfig.InternalConfig.INTERNAL_CONSUMER_WRAPPER, WaitingConsumer.class);
         settings.put(StreamsConfig.TASK_TIMEOUT_MS_CONFIG, 5_000L);
         settings.put(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, -1L);
