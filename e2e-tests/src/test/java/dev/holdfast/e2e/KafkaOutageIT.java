@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.core.event.NodeEvent.NodeLapsed;
-import dev.holdfast.core.state.Liveness;
 import dev.holdfast.host.file.AtomicFile;
-import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.LocalCluster;
 import java.io.IOException;
@@ -14,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,12 +22,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Guests outlive the log. {@code -Dseconds=600} is the long form. */
+/** Guests outlive the log. {@link HourUnderLoadIT} has the long form. */
 @Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 class KafkaOutageIT {
-    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("seconds", 25));
-    private static final Duration BETWEEN_RETURNS = Duration.ofSeconds(20);
+    private static final Duration OUTAGE = Duration.ofSeconds(25);
 
     private TestCluster cluster;
     private Untouched guests;
@@ -81,33 +77,14 @@ class KafkaOutageIT {
     @Test
     void noBrokerAnswersAndTheyReturnOneAfterTheOther() {
         String last = guests.machine().lastWriter().node();
-        guests.stayUntouched("an outage of all brokers", () -> {
-            stall(outages.nodes());
-            outages.heal(outages.others(last).getFirst(), outages.others(last).getLast());
-            Waiting.pause(BETWEEN_RETURNS);
-            cluster.healLinks();
-            cluster.awaitCalm();
-        });
+        guests.stayUntouched("an outage of all brokers", () -> outages.stallAndReturnLast(last, OUTAGE));
     }
 
     @Test
     void noBrokerAnswersWhileOneNodeIsDead() {
-        String owner = guests.machine().lastWriter().node();
-        String mirror = guests.machine().mirror().node();
-        String dead = outages.others(owner).stream()
-                .filter(node -> !node.equals(mirror))
-                .findFirst()
-                .orElseThrow();
-        if (cluster.owner().equals(dead)) {
-            cluster.moveTo(mirror);
-        }
-        guests.stayUntouched("an outage of the brokers with one node dead", () -> {
-            cluster.kill(dead);
-            cluster.awaitLiveness(dead, Liveness.FENCED);
-            stall(List.of(owner, mirror));
-            cluster.healLinks();
-            cluster.awaitLive(owner, mirror);
-        });
+        String dead = guests.freeOneNode();
+
+        guests.stayUntouched("an outage of the brokers with one node dead", () -> outages.stallWithout(dead, OUTAGE));
     }
 
     @Test
@@ -124,11 +101,6 @@ class KafkaOutageIT {
             trust(own);
             cluster.awaitCalm();
         });
-    }
-
-    private void stall(List<String> living) {
-        living.forEach(node -> outages.cutOff(node, Traffic.KAFKA));
-        living.forEach(node -> outages.awaitOnPromises(node, OUTAGE));
     }
 
     private void trust(String authority) {

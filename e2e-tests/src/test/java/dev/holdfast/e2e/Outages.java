@@ -1,10 +1,12 @@
 package dev.holdfast.e2e;
 
 import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.PromiseStatus;
+import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.Optional;
 /** Takes Kafka or the guards' port away from nodes on this host, and asks their guards what they make of it. */
 record Outages(TestCluster cluster) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration BETWEEN_RETURNS = Duration.ofSeconds(20);
 
     List<String> nodes() {
         return cluster.machines().config().nodes();
@@ -47,6 +50,29 @@ record Outages(TestCluster cluster) {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** No broker answers for that long. Then the others return, and that node 20 s after them. */
+    void stallAndReturnLast(String last, Duration length) {
+        stall(nodes(), length);
+        heal(others(last).getFirst(), others(last).getLast());
+        Waiting.pause(BETWEEN_RETURNS);
+        cluster.healLinks();
+        cluster.awaitCalm();
+    }
+
+    /** That node dies and is fenced. Then the other brokers do not answer for that long. */
+    void stallWithout(String dead, Duration length) {
+        cluster.kill(dead);
+        cluster.awaitLiveness(dead, Liveness.FENCED);
+        stall(others(dead), length);
+        cluster.healLinks();
+        cluster.awaitLive(others(dead).toArray(String[]::new));
+    }
+
+    private void stall(List<String> living, Duration length) {
+        living.forEach(node -> cutOff(node, Traffic.KAFKA));
+        living.forEach(node -> awaitOnPromises(node, length));
     }
 
     /** Waits until the guests of each node would outlive the log by the promises of any one other node. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -28,24 +27,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The process of a node ends, stands still or loses its broker, and the guests run on. {@code -Drestarts=20} repeats kills and reloads. */
+/** The process of a node ends, stands still or loses its broker, and the guests run on. {@link HourUnderLoadIT} repeats that. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServicesRestartIT {
-    private static final int RESTARTS = Integer.getInteger("restarts", 1);
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final List<LoopFileSystem> logDisks = new ArrayList<>();
     private TestCluster cluster;
     private Untouched guests;
+    private Restarts restarts;
 
     @BeforeAll
     void start() {
         LoopFileSystem.assumePossible();
         cluster = TestCluster.ofItsOwn("db", Blueprint.of(3, "fast"), this::giveTheLogsTheirOwnDisks);
         guests = Untouched.on(cluster);
+        restarts = new Restarts(cluster);
     }
 
     private void giveTheLogsTheirOwnDisks(LocalMachines machines) {
@@ -76,33 +76,23 @@ class ServicesRestartIT {
     @Test
     @Order(1)
     void eachNodeIsReloaded() {
-        for (int round = 0; round < RESTARTS; round++) {
-            for (String node : NODES) {
-                outlive("a reload of " + node, () -> {
-                    ProcessIdentity old = services(node);
-                    assertThat(cluster.holdfast(0, "node", "reload", node)).contains("Reloaded " + node);
-                    assertThat(services(node)).isNotEqualTo(old);
-                });
-            }
+        for (String node : NODES) {
+            outlive("a reload of " + node, () -> restarts.reload(node));
         }
     }
 
     @Test
     @Order(2)
     void theProcessOfOneNodeIsKilled() {
-        int first = NODES.indexOf(machineNode());
-        for (int round = 0; round < RESTARTS; round++) {
-            String node = NODES.get((first + round) % NODES.size());
-            outlive("kill -9 on " + node, () -> killServices(List.of(node)));
-        }
+        String node = guests.machine().lastWriter().node();
+
+        outlive("kill -9 on " + node, () -> restarts.kill(List.of(node)));
     }
 
     @Test
     @Order(3)
     void theProcessesOfAllNodesAreKilled() {
-        for (int round = 0; round < RESTARTS; round++) {
-            outlive("kill -9 on all nodes", () -> killServices(NODES));
-        }
+        outlive("kill -9 on all nodes", () -> restarts.kill(NODES));
     }
 
     @Test
@@ -111,7 +101,7 @@ class ServicesRestartIT {
         String frozen = cluster.owner();
         String other = NODES.get((NODES.indexOf(frozen) + 1) % NODES.size());
         outlive("a frozen process on " + frozen, () -> {
-            ProcessIdentity old = services(frozen);
+            ProcessIdentity old = restarts.services(frozen);
             cluster.machines().signalServices(frozen, "STOP");
             cluster.awaitLiveness(frozen, Liveness.SUSPECT);
             assertThat(cluster.holdfast(1, "node", "reload", other)).contains("the log would stand still", "--force");
@@ -122,7 +112,7 @@ class ServicesRestartIT {
     @Test
     @Order(5)
     void theDisksOfAllLogsAreFull() {
-        List<ProcessIdentity> before = NODES.stream().map(this::services).toList();
+        List<ProcessIdentity> before = NODES.stream().map(restarts::services).toList();
         Duration waited = outlive("full disks of the logs", () -> {
             try {
                 cluster.await("all brokers wait for room", PATIENCE, () -> {
@@ -149,7 +139,7 @@ class ServicesRestartIT {
         List<NodeProcess> database = cluster.guestProcesses(owner).stream()
                 .filter(process -> cluster.database().equals(process.guest()))
                 .toList();
-        services(owner).kill();
+        restarts.services(owner).kill();
         database.forEach(process -> process.identity().kill());
 
         cluster.awaitAnsweringAgain(epoch);
@@ -168,7 +158,7 @@ class ServicesRestartIT {
         String sound = Files.readString(file);
         Files.writeString(file, sound + "mistake: [\n");
         try {
-            services(node).kill();
+            restarts.services(node).kill();
             Waiting.pause(PromiseRules.WITHOUT_SERVICES.minusSeconds(10));
             assertThat(running).allMatch(process -> process.identity().isAlive());
 
@@ -184,32 +174,13 @@ class ServicesRestartIT {
 
     /** All is well afterwards, under the same incarnations. Returns for how long the machine's writes waited. */
     private Duration outlive(String what, Runnable fault) {
-        List<Incarnation> before = incarnations();
+        List<Incarnation> before = restarts.incarnations();
         Duration waited = guests.outlive(what, () -> {
             fault.run();
             guests.awaitProtected();
         });
-        assertThat(incarnations()).as("incarnations after %s", what).isEqualTo(before);
+        assertThat(restarts.incarnations()).as("incarnations after %s", what).isEqualTo(before);
         return waited;
-    }
-
-    private List<Incarnation> incarnations() {
-        ClusterState state = cluster.state().orElseThrow();
-        return NODES.stream().map(node -> state.node(node).incarnation()).toList();
-    }
-
-    private String machineNode() {
-        return guests.machine().lastWriter().node();
-    }
-
-    private ProcessIdentity services(String node) {
-        return cluster.processes().node(node).process(NodeProcess.Role.NODE).identity();
-    }
-
-    private void killServices(List<String> nodes) {
-        List<ProcessIdentity> processes = nodes.stream().map(this::services).toList();
-        processes.forEach(ProcessIdentity::kill);
-        cluster.await("they have ended", PATIENCE, () -> processes.stream().noneMatch(ProcessIdentity::isAlive));
     }
 
     private Path filler(String node) {

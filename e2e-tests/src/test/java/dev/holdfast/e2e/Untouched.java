@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Assumptions;
 final class Untouched implements AutoCloseable {
     static final String MACHINE = "vm";
 
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
+    static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int ROWS_PER_SECOND = 20;
 
@@ -48,6 +48,9 @@ final class Untouched implements AutoCloseable {
         System.setProperty(
                 "holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
     }
+
+    /** The longest that each client has seen; zero for one too short to be noticed. */
+    record Silences(Duration program, Duration machine) {}
 
     /** A client of one guest, and the silences that it has seen. */
     private static final class Client implements LoadListener {
@@ -66,7 +69,9 @@ final class Untouched implements AutoCloseable {
         @Override
         public void answering(Gap gap) {
             gaps.add(gap);
-            System.out.printf("%s a silence of %d ms ends%n", LocalTime.now(ZoneOffset.UTC), gap.length().toMillis());
+            System.out.printf(
+                    "%s a silence of %d ms ends%n",
+                    LocalTime.now(ZoneOffset.UTC), gap.length().toMillis());
         }
 
         /** Zero for one too short to be noticed. */
@@ -147,24 +152,51 @@ final class Untouched implements AutoCloseable {
      * @return for how long they waited
      */
     Duration outlive(String what, Runnable fault) {
-        List<Client> clients = machine == null ? List.of(program) : List.of(program, machine);
-        clients.forEach(this::awaitRows);
+        Silences silences = keepProcesses(what, fault);
+        assertThat(silences.program()).as("the program's silence in %s", what).isLessThanOrEqualTo(LONGEST_SILENCE);
+        requireAllRows(what);
+        return silences.machine();
+    }
+
+    /** Only this much: both guests keep their processes, and take rows afterwards. */
+    Silences keepProcesses(String what, Runnable fault) {
+        clients().forEach(this::awaitRows);
         Set<ProcessIdentity> before = guestProcesses();
-        assertThat(before).hasSizeGreaterThanOrEqualTo(clients.size());
-        clients.forEach(client -> client.gaps.clear());
+        assertThat(before).hasSizeGreaterThanOrEqualTo(clients().size());
+        clients().forEach(client -> client.gaps.clear());
 
         fault.run();
 
         assertThat(before).as("the guests' processes after %s", what).allMatch(ProcessIdentity::isAlive);
-        clients.forEach(this::awaitRows);
-        Duration silence = program.longestSilence();
-        Duration waited = machine == null ? Duration.ZERO : machine.longestSilence();
+        clients().forEach(this::awaitRows);
+        Silences silences =
+                new Silences(program.longestSilence(), machine == null ? Duration.ZERO : machine.longestSilence());
         System.out.printf(
                 "untouched by %s: the program was silent for %d ms at most, the machine for %d ms%n",
-                what, silence.toMillis(), waited.toMillis());
-        assertThat(silence).as("the program's silence in %s", what).isLessThanOrEqualTo(LONGEST_SILENCE);
-        clients.forEach(client -> requireAllRows(client, what));
-        return waited;
+                what, silences.program().toMillis(), silences.machine().toMillis());
+        return silences;
+    }
+
+    void requireAllRows(String what) {
+        clients().forEach(client -> requireAllRows(client, what));
+    }
+
+    /** Returns a node that has neither a guest nor the mirror. The program is moved for that, if need be. */
+    String freeOneNode() {
+        String mirror = machine().mirror().node();
+        String free = cluster.machines().config().nodes().stream()
+                .filter(node -> !node.equals(mirror)
+                        && !node.equals(machine().lastWriter().node()))
+                .findFirst()
+                .orElseThrow();
+        if (cluster.owner().equals(free)) {
+            cluster.moveTo(mirror);
+        }
+        return free;
+    }
+
+    private List<Client> clients() {
+        return machine == null ? List.of(program) : List.of(program, machine);
     }
 
     private Set<ProcessIdentity> guestProcesses() {
