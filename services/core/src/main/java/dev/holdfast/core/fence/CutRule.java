@@ -4,6 +4,8 @@ import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** Whether a node carries out an order about the power of another (F3). It asks again before each run of an agent. */
 public final class CutRule {
@@ -71,6 +73,19 @@ public final class CutRule {
      */
     public static boolean isLate(PowerOrder order, Duration clock) {
         return order.beginBy() != null && clock.compareTo(order.beginBy()) >= 0;
+    }
+
+    /**
+     * F11: from when on a closed order switches nothing any more. A device may act for the order's longest time after the order was
+     * begun. A node that has answered began it before that answer, and one that has not may still begin it.
+     *
+     * @param patience for how long an order may be begun
+     */
+    public static Duration quietAt(
+            Duration orderedAt, Duration closedAt, boolean answered, Duration patience, Duration longest) {
+        Duration begunBy =
+                answered ? Collections.min(List.of(closedAt, orderedAt.plus(patience))) : closedAt.plus(patience);
+        return Collections.max(List.of(closedAt, begunBy.plus(longest)));
     }
 
     /** A test and a cut by hand are about a node that beats: only a newer incarnation stops them. */

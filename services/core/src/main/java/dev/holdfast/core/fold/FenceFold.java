@@ -4,6 +4,7 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;
+import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FenceTest;
 import dev.holdfast.core.fence.FenceTestStage;
@@ -16,10 +17,10 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.fence.PowerOnOrder;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -155,17 +156,14 @@ final class FenceFold {
                 .withOff(fencing.off().withOrders(plus(fencing.off().orders(), fencing.cut()), quietAt));
     }
 
-    /**
-     * F11. A node that has answered has killed its agents, but a device may act on what they sent until the longest time of the
-     * order has passed. One that has not answered may begin the order until its {@code beginBy}.
-     */
+    /** F11. Before rules 4, an order with an answer counted as begun when it was given. */
     private static Duration quietAt(ClusterState state, NodeState node, boolean answered) {
         CutOrder cut = node.fencing().cut();
         Duration longest = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
-        Duration now = state.clock().now();
-        return answered
-                ? Collections.max(List.of(now, cut.orderedAt().plus(longest)))
-                : now.plus(state.settings().timing().logPatience()).plus(longest);
+        Duration patience = answered && !state.hasRules(RulesVersion.V4)
+                ? Duration.ZERO
+                : state.settings().timing().logPatience();
+        return CutRule.quietAt(cut.orderedAt(), state.clock().now(), answered, patience, longest);
     }
 
     /** The proof is also a reading of "off": the level is void if this boot goes on. A test judges that itself. */

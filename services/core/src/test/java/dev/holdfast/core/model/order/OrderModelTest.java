@@ -1,0 +1,32 @@
+package dev.holdfast.core.model.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.model.Checker;
+import dev.holdfast.core.model.Outcome;
+import dev.holdfast.core.model.order.OrderModel.Mistake;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** F3 and F11: no order cuts a node whose power was restored, and without any one of their clauses an order does. */
+class OrderModelTest {
+    private static final int MOST_STATES = 300_000;
+
+    @Test
+    void noOrderCutsAfterThePowerWasRestored() {
+        Outcome outcome = Checker.explore(new OrderModel(Mistake.NONE), MOST_STATES);
+
+        assertThat(outcome.holds()).as(outcome.toString()).isTrue();
+        assertThat(outcome.taken())
+                .containsKeys("it begins the order", "the order is answered without a proof", "the power is restored");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void withoutAnyClauseOneDoes(Mistake mistake) {
+        Outcome outcome = Checker.explore(new OrderModel(mistake), MOST_STATES);
+
+        assertThat(outcome.holds()).as(outcome.toString()).isFalse();
+    }
+}
