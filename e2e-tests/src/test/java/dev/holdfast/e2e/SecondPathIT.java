@@ -129,6 +129,28 @@ class SecondPathIT {
 
     @Test
     @Order(4)
+    void anUpgradeBySystemdsReloadTouchesNoGuest() {
+        String before = guestsOn("a");
+        double[] silence = {0};
+
+        double waited = database.longestWait(() -> silence[0] = counter.longestWait(() -> NODES.forEach(node -> {
+            String process = "pgrep -f '[N]odeMain'";
+            String old = lab.run(node, process);
+            lab.install(LabMachines.PACKAGE, node);
+            lab.run(node, "systemctl reload holdfast@" + node);
+            assertThat(lab.run(node, process)).isNotBlank().isNotEqualTo(old);
+            await("a", "holdfast status | grep -q 'in sync'");
+        })));
+
+        System.out.printf(
+                "measured: in three reloads the program was silent for %.2f s, writes waited %.2f s%n",
+                silence[0], waited);
+        assertThat(guestsOn("a")).isEqualTo(before);
+        assertThat(silence[0]).as("seconds that the program was silent").isLessThan(1);
+    }
+
+    @Test
+    @Order(5)
     void aNodeWithoutAnyPathIsFailedOverAsEver(@TempDir Path evidence) throws IOException {
         double cutAt = Double.parseDouble(
                 lab.run("a", "for card in 0 1 2 3; do ip link set eth$card down; done; cut -d ' ' -f 1 /proc/uptime")

@@ -2,6 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ class WatchdogNodeIT {
 
     private static final String HOLDFAST = "HOLDFAST_DATA=$HOME/cluster holdfast ";
     private static final String STATE = "cat /sys/class/watchdog/watchdog0/state";
+    private static final String EVIDENCE = "/var/tmp/evidence";
+    private static final String UPTIME = "cut -d ' ' -f 1 /proc/uptime";
+    private static final int PULLS = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -54,6 +58,11 @@ class WatchdogNodeIT {
         machines.run(
                 "a",
                 "echo 'watchdog: /dev/watchdog0' >> /var/lib/holdfast/a/node.yaml && systemctl restart holdfast@a");
+        String witnessed = "command: [/bin/sh, /usr/share/doc/holdfast/examples/witnessed-guest.sh, " + EVIDENCE + ", ";
+        machines.write(
+                "client",
+                "counter.yaml",
+                machines.run("client", "cat counter.yaml").replace("command: [", witnessed));
         machines.run("client", HOLDFAST + "guest add counter.yaml");
         awaitText("status", "All is well");
     }
@@ -80,9 +89,7 @@ class WatchdogNodeIT {
     @Test
     @Order(2)
     void aDeviceThatResetsInTimePassesAfterTheGuestHasLeft() {
-        if (!guest.awaitAnswer().equals("a")) {
-            machines.run("client", HOLDFAST + "guest switchover " + CountingGuest.NAME + " --to a");
-        }
+        moveGuestToA();
 
         guest.longestWait(() -> assertThat(test(ExitCode.OK)).contains("watchdog of a: passed"));
 
@@ -93,6 +100,31 @@ class WatchdogNodeIT {
 
     @Test
     @Order(3)
+    void withProfileRapidItsGuestStartsElsewhereOnlyAfterTheDevicesTime() {
+        machines.run("client", HOLDFAST + "settings set --profile rapid");
+        machines.run("a", "systemctl restart holdfast@a");
+        try {
+            for (int pull = 0; pull < PULLS; pull++) {
+                awaitText("status", "All is well");
+                moveGuestToA();
+                awaitText("status", "All is well");
+
+                double took = secondsUntilStartedAfterPull();
+
+                System.out.printf("measured: with a watchdog device, started %.2f s after the pull%n", took);
+                assertThat(took).isGreaterThan(Timing.RAPID.silenceUntilFenced().toSeconds() + 2);
+                machines.on("a");
+            }
+            awaitText("status", "All is well");
+        } finally {
+            machines.run("client", HOLDFAST + "settings set --profile default");
+        }
+        machines.run("a", "systemctl restart holdfast@a");
+        awaitText("status", "All is well");
+    }
+
+    @Test
+    @Order(4)
     void aDeviceThatResetsAtItsSecondExpiryIsRefused() {
         machines.run("a", "echo 2 > expiries.new && mv expiries.new expiries");
 
@@ -100,6 +132,22 @@ class WatchdogNodeIT {
 
         awaitText("doctor", "Simulated timer is refused");
         machines.run("client", HOLDFAST + "replay");
+    }
+
+    private void moveGuestToA() {
+        if (!guest.awaitAnswer().equals("a")) {
+            machines.run("client", HOLDFAST + "guest switchover " + CountingGuest.NAME + " --to a");
+        }
+    }
+
+    /** The machines share their clock. */
+    private double secondsUntilStartedAfterPull() {
+        String pulledAt = machines.run("a", "ip link set eth0 down; ip link set eth1 down; " + UPTIME);
+        machines.off("a");
+        String next = guest.awaitAnswerOfAnyBut("a");
+        String startedAt =
+                machines.run(next, "grep ' start ' " + EVIDENCE + "/counter.log | tail -n 1 | cut -d ' ' -f 1");
+        return Long.parseLong(startedAt.strip()) / 1e9 - Double.parseDouble(pulledAt.strip());
     }
 
     private String test(int exitCode) {

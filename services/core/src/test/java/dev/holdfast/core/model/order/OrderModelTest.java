@@ -13,6 +13,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OrderModelTest {
     private static final int MOST_STATES = 300_000;
 
+    /** Each with the steps of its shortest way to a late cut. */
+    private enum Weakened {
+        BEGUN_AT_ANY_TIME(11),
+        NO_WAIT_FOR_THE_BEGIN(7),
+        ANSWERED_COUNTS_FROM_THE_ORDER(7),
+        NO_WAIT_FOR_THE_DEVICE(5);
+
+        private final int steps;
+
+        Weakened(int steps) {
+            this.steps = steps;
+        }
+    }
+
     @Test
     void noOrderCutsAfterThePowerWasRestored() {
         Outcome outcome = Checker.explore(new OrderModel(Mistake.NONE), MOST_STATES);
@@ -23,10 +37,11 @@ class OrderModelTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void withoutAnyClauseOneDoes(Mistake mistake) {
-        Outcome outcome = Checker.explore(new OrderModel(mistake), MOST_STATES);
+    @EnumSource
+    void withoutAnyClauseOneDoes(Weakened rule) {
+        Outcome outcome = Checker.explore(new OrderModel(Mistake.valueOf(rule.name())), MOST_STATES);
 
         assertThat(outcome.holds()).as(outcome.toString()).isFalse();
+        assertThat(outcome.depth()).as(outcome.toString()).isEqualTo(rule.steps);
     }
 }
