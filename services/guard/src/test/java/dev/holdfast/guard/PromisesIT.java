@@ -123,6 +123,7 @@ class PromisesIT {
     void aGuestOutlivesTheLogAndItsServicesWhichThenResume() throws IOException {
         List<ProcessIdentity> guest = a.machine.marked();
         a.guard.mayRun(INCARNATION, Map.of("db", 1L)).orThrow();
+        a.guard.keepFloor("refused", 5).orThrow();
         assertThat(a.machine.connect().resume().refusal()).contains(Refusal.ALREADY_ARMED);
 
         a.guard.close();
@@ -132,6 +133,7 @@ class PromisesIT {
         a.guard = a.machine.connect();
         assertThat(a.guard.resume().orThrow().lastSeq()).isEqualTo(a.seq);
         assertThat(a.guard.running().orThrow().guests()).containsOnlyKeys("db");
+        assertThat(a.guard.keepFloor("refused", 0).orThrow()).isEqualTo(5);
         a.machine.await("its services count as back", () -> {
             a.beat(b);
             return b.beat(a).heard().get("a").services() == ServicesState.RUNNING;
@@ -179,6 +181,27 @@ class PromisesIT {
         b.machine.await("the release", () -> !b.beat(b).promises("a"));
 
         assertThat(a.machine.marked()).isEmpty();
+    }
+
+    @Test
+    void asksThatWerePausedGoOnWhenTheServicesEnd() throws IOException {
+        List<ProcessIdentity> guest = a.machine.marked();
+        a.guard.pauseAsks(INCARNATION).orThrow();
+
+        a.guard.close();
+        awaitWithoutLog();
+
+        assertThat(a.machine.marked()).isEqualTo(guest);
+    }
+
+    @Test
+    void anIncarnationThatIsBeingStoppedIsNotResumed() throws IOException {
+        a.guard.endGuests(INCARNATION, "stopped", Duration.ofMillis(100));
+
+        a.guard.close();
+        a.machine.awaitMarked(0);
+
+        assertThat(a.machine.connect().resume().refusal()).contains(Refusal.NOT_ARMED);
     }
 
     @Test

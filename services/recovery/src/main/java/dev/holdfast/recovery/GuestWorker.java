@@ -59,6 +59,7 @@ final class GuestWorker implements AutoCloseable {
     private final NodeFacts node;
     private final ProcessTable guard;
     private final FloorFile floors;
+    private final KeptFloor keptFloor;
     private final Consumer<GuestReport> reports;
     private final Supplier<Duration> clock;
     private final ExecutorService thread;
@@ -108,6 +109,7 @@ final class GuestWorker implements AutoCloseable {
         this.node = node;
         this.guard = guard;
         this.floors = floors;
+        this.keptFloor = new KeptFloor(guard, guest);
         this.reports = reports;
         this.clock = clock;
         this.duty = new GuestDuty(guest, node.node(), node.incarnation(), running, clock);
@@ -395,7 +397,7 @@ final class GuestWorker implements AutoCloseable {
         @Override
         public long floor() throws FloorFailure {
             try {
-                return floors.of(guest);
+                return Math.max(floors.of(guest), keptFloor.read());
             } catch (IOException unreadable) {
                 throw new FloorFailure(unreadable);
             }
@@ -459,7 +461,14 @@ final class GuestWorker implements AutoCloseable {
 
         @Override
         public void file(GuestReport report) {
-            reports.accept(report);
+            try {
+                if (report instanceof GuestReport.StartFailed failed) {
+                    keptFloor.raise(failed.epoch());
+                }
+                reports.accept(report);
+            } catch (IOException notKept) {
+                LOG.warn("The start of guest {} is left to the next process: {}", guest, notKept.getMessage());
+            }
         }
 
         @Override

@@ -19,6 +19,8 @@ interface ProcessTable {
 
     Answer<List<GuestView>> list();
 
+    Answer<Long> keepFloor(String guest, long epoch);
+
     /** Whether the log is away, so that only promises keep these processes alive. */
     boolean isOnPromises();
 
@@ -38,6 +40,11 @@ interface ProcessTable {
         @Override
         public Answer<List<GuestView>> list() {
             return guard.list();
+        }
+
+        @Override
+        public Answer<Long> keepFloor(String guest, long epoch) {
+            return guard.keepFloor(guest, epoch);
         }
 
         @Override

@@ -261,7 +261,8 @@ public final class RecoveryService implements AutoCloseable {
         sampling.shutdownNow();
         claims.shutdownNow();
         viewers.close();
-        workers.values().forEach(GuestWorker::close);
+        // First: what an interrupted worker reports says nothing of its guest.
         reports.close();
+        workers.values().forEach(GuestWorker::close);
     }
 }

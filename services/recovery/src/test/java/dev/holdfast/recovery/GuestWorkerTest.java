@@ -13,6 +13,7 @@ import dev.holdfast.core.message.GuestReport.StopFailed;
 import dev.holdfast.core.node.Incarnation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,57 @@ class GuestWorkerTest extends WorkerFixture {
         start(EPOCH);
 
         assertRefused("the epoch floor cannot be read");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"floors, true", "floors, false", "floors/db, true"})
+    void r9AStartThatWasRefusedWithoutAFloorIsNotCarriedOutAfterARestart(String damaged, boolean holdsLease)
+            throws IOException {
+        Path file = folder.resolve(damaged);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "damaged");
+        armed = holdsLease;
+        start(EPOCH);
+        only(StartFailed.class);
+
+        Files.delete(file);
+        armed = true;
+        restartRecovery();
+        start(EPOCH);
+
+        assertThat(processes.startedEpochs).isEmpty();
+    }
+
+    @Test
+    void r9AStartIsNotRefusedIfNeitherDiskNorGuardKeepsItsFloor() throws IOException {
+        Files.writeString(folder.resolve("floors"), "a file in place of the folder");
+        processes.floorRefusal = Refusal.CONNECTION_LOST;
+
+        start(EPOCH);
+
+        assertThat(reports).isEmpty();
+        assertThat(processes.startedEpochs).isEmpty();
+    }
+
+    @Test
+    void r9AGuestStartsBesideAnOlderGuardThatKeepsNoFloor() {
+        processes.floorRefusal = Refusal.INVALID;
+
+        start(EPOCH);
+
+        only(GuestStarted.class);
+    }
+
+    @Test
+    void r9ARunningGuestIsTakenOverThoughItsFloorCannotBeRead() throws IOException {
+        givenARunningGuest();
+        Files.writeString(folder.resolve("floors/db"), "damaged");
+        restartRecovery();
+
+        start(EPOCH);
+
+        only(GuestStarted.class);
+        assertThat(processes.startedEpochs).containsExactly(EPOCH);
     }
 
     @Test

@@ -8,7 +8,9 @@ import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A process table in memory. It starts no real process. */
 final class MemoryProcesses implements ProcessTable {
@@ -17,8 +19,13 @@ final class MemoryProcesses implements ProcessTable {
 
     final List<GuestView> alive = new ArrayList<>();
     final List<Long> startedEpochs = new ArrayList<>();
-    /** The answer to every call while it is set. */
+    private final Map<String, Long> floors = new HashMap<>();
+
+    /** The answer to every call about processes while it is set. */
     Refusal refusal;
+
+    /** The same for floors. */
+    Refusal floorRefusal;
     /** Runs when a start or a stop arrives, before it takes effect. */
     Runnable onCall = () -> {};
 
@@ -49,6 +56,13 @@ final class MemoryProcesses implements ProcessTable {
         return alive.removeIf(view -> view.guest().equals(guest) && view.epoch() == epoch)
                 ? new Answer.Given<>(new Exit(0, 15))
                 : new Answer.Refused<>(Refusal.NO_SUCH_GUEST, "no such guest");
+    }
+
+    @Override
+    public Answer<Long> keepFloor(String guest, long epoch) {
+        return floorRefusal == null
+                ? new Answer.Given<>(floors.merge(guest, epoch, Math::max))
+                : new Answer.Refused<>(floorRefusal, "refused");
     }
 
     @Override

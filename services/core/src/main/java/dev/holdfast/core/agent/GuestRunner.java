@@ -47,7 +47,11 @@ public final class GuestRunner {
         try {
             floor = host.floor();
         } catch (FloorFailure unreadable) {
-            duty.floorUnknown(order, unreadable.getMessage()).ifPresent(host::file);
+            if (duty.mayRun(order.epoch())) {
+                takeOver(order);
+            } else {
+                duty.floorUnknown(order, unreadable.getMessage()).ifPresent(host::file);
+            }
             return;
         }
         GuestHost.Permit permit = host.permit();

@@ -276,6 +276,15 @@ public final class GuardClient implements AgentGuard {
         return ask(new Request.MayRun(incarnation, guests), Reply.Done.class);
     }
 
+    /**
+     * Has the guard keep that epoch of the guest as over, for a process that resumes the incarnation.
+     *
+     * @return the greatest one that it keeps; refused with INVALID by an older guard, which lets nobody resume
+     */
+    public Answer<Long> keepFloor(String guest, long epoch) {
+        return map(ask(new Request.KeepFloor(guest, epoch), Reply.Floor.class), Reply.Floor::epoch);
+    }
+
     /** Names the leading roles of this client's service, null if it does not know them. An older guard refuses it. */
     public Answer<Reply.Done> holdRoles(NodeRoles roles) {
         return ask(new Request.HoldRoles(roles), Reply.Done.class);

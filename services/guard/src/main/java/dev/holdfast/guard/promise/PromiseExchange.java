@@ -160,6 +160,10 @@ public final class PromiseExchange {
         paused = true;
     }
 
+    public void resumeAsks() {
+        paused = false;
+    }
+
     public Duration nextAsk() {
         return nextAsk;
     }

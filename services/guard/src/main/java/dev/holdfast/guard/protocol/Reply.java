@@ -76,6 +76,9 @@ public sealed interface Reply {
     /** The incarnation goes on, after the heartbeat with that number. */
     record Resumed(PresentIncarnation present, long lastSeq) implements Reply {}
 
+    /** @param epoch the greatest that is kept as over for the guest; 0 for none */
+    record Floor(long epoch) implements Reply {}
+
     /** News, sent to every connection without being asked for. */
     sealed interface News extends Reply {}
 

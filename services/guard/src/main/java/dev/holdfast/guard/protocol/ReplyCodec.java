@@ -54,6 +54,7 @@ final class ReplyCodec {
             case Reply.Device device -> writeDevice(device.device(), out.tag(18));
             case Reply.Promises promises -> PromiseCodec.write(promises.status(), out.tag(19));
             case Reply.Resumed resumed -> out.tag(20).present(resumed.present()).number(resumed.lastSeq());
+            case Reply.Floor floor -> out.tag(21).number(floor.epoch());
         }
     }
 
@@ -83,6 +84,7 @@ final class ReplyCodec {
             case 18 -> new Reply.Device(new WatchdogDevice(in.text(), in.list(in::duration)));
             case 19 -> new Reply.Promises(PromiseCodec.status(in));
             case 20 -> new Reply.Resumed(in.present(), in.longNumber());
+            case 21 -> new Reply.Floor(in.longNumber());
             default -> throw new IllegalArgumentException("unknown reply " + tag);
         };
     }

@@ -81,6 +81,9 @@ public sealed interface Request {
 
     record AskRunning() implements Request {}
 
+    /** Keeps that epoch as over while the present incarnation lasts. The answer is the greatest one, so 0 only asks. */
+    record KeepFloor(String guest, long epoch) implements Request {}
+
     /** The leading roles of the service on this connection. They count for {@link #COUNT_FOR}, or until it ends. */
     record HoldRoles(NodeRoles roles) implements Request {
         public static final Duration COUNT_FOR = Duration.ofSeconds(5);

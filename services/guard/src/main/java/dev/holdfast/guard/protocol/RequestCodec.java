@@ -45,6 +45,7 @@ final class RequestCodec {
             case Request.KnowPeer know -> PromiseCodec.write(know.contact(), out.tag(31).text(know.node()));
             case Request.PauseAsks pause -> out.tag(32).incarnation(pause.incarnation());
             case Request.AskPromises _ -> out.tag(33);
+            case Request.KeepFloor floor -> out.tag(34).text(floor.guest()).number(floor.epoch());
             case Request.WatchDisks watch -> writeDisks(watch, out.tag(40));
         }
     }
@@ -85,6 +86,7 @@ final class RequestCodec {
             case 31 -> new Request.KnowPeer(in.text(), PromiseCodec.contact(in));
             case 32 -> new Request.PauseAsks(in.incarnation());
             case 33 -> new Request.AskPromises();
+            case 34 -> new Request.KeepFloor(in.text(), in.longNumber());
             case 40 -> new Request.WatchDisks(
                     in.list(() -> new DeviceActivity(Path.of(in.text()), Path.of(in.text()))), in.flag(), in.duration());
             default -> throw new IllegalArgumentException("unknown request " + tag);

@@ -2,6 +2,7 @@ package dev.holdfast.guard.server;
 
 import dev.holdfast.host.process.ProcessIdentity;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * The processes of the services. One that does not come back within 5 s after an expiry hangs, and so does one that is silent for
@@ -37,9 +38,20 @@ final class ArmingServices {
         recovery = peer == recovery ? null : recovery;
     }
 
-    /** The guests run on meanwhile. */
-    void killIfHung(boolean heartbeatHangs, boolean recoveryHangs) {
-        ProcessIdentity hung = heartbeatHangs ? process : recoveryHangs && recovery != null ? recovery.process() : null;
+    /**
+     * The guests run on meanwhile.
+     *
+     * @param restartsRecovery is asked only if there is one to kill, because a yes is rationed
+     */
+    void killIfHung(boolean heartbeatHangs, BooleanSupplier restartsRecovery) {
+        if (heartbeatHangs) {
+            kill(process);
+        } else if (recovery != null && restartsRecovery.getAsBoolean()) {
+            kill(recovery.process());
+        }
+    }
+
+    private void kill(ProcessIdentity hung) {
         if (hung != null && !hung.equals(guard) && !hung.equals(killed)) {
             log.say("killing the services (" + hung + "), which stand still, so that they are started again");
             killed = hung;

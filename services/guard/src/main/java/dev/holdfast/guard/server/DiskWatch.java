@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Finds out whether a disk of the guests hangs while the services are away, since a dead disk can take them along. It has a thread
- * of its own. The answer counts only on a log that moves, so storage that hangs under all nodes ends no guest.
+ * of its own. The answer counts only on a log that moves, so storage that hangs under all nodes and their logs ends no guest.
  */
 final class DiskWatch {
     private static final Duration LOOK = Duration.ofMillis(250);

@@ -133,6 +133,8 @@ final class Guard {
             case Request.Begin begin -> begin(peer, begin, asker, now);
             case Request.AskPresent _ -> asker.answer(new Reply.Present(presence.present()));
             case Request.MayRun mayRun -> presence.mayRun(mayRun.incarnation(), mayRun.guests(), asker);
+            case Request.KeepFloor floor ->
+                asker.answer(new Reply.Floor(presence.keepFloor(floor.guest(), floor.epoch())));
             case Request.AskRunning _ -> asker.answer(new Reply.Running(presence.running(), roles.at(now)));
             case Request.HoldRoles held -> {
                 roles.name(peer, held.roles(), now);
@@ -177,8 +179,11 @@ final class Guard {
     void closed(Connection peer) {
         roles.closed(peer);
         services.closed(peer);
-        if (peer == armedBy && holdsLease()) {
+        // An incarnation that is being stopped is not resumed: its recovery starts nothing any more.
+        if (peer == armedBy && holdsLease() && !presence.isEnding()) {
             armedBy = null;
+            // From here on, the guard judges the disks itself.
+            promises.resumeAsks();
             servicesWatch.ended();
             presence.awaitResume();
             log.say("the services have ended: the guests run on while the lease lasts");
@@ -215,7 +220,11 @@ final class Guard {
         if (holdsLease() && now.compareTo(promises.nextAsk()) >= 0) {
             renew(false, now);
             promises.ask(disks.judge(servicesWatch.look(now)), now);
-            services.killIfHung(armedBy != null && servicesWatch.heartbeatHangs(now), servicesWatch.restartsRecovery((Watch.Armed) watch, now));
+            if (armedBy != null) {
+                services.killIfHung(
+                        servicesWatch.heartbeatHangs(now),
+                        () -> servicesWatch.restartsRecovery((Watch.Armed) watch, now));
+            }
         }
         guests.tick(now);
         if (sweep != null && now.compareTo(sweep.nextLook()) >= 0 && sweep.look(now) && guests.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -21,6 +22,8 @@ final class Presence {
     private PresentIncarnation present;
     private Connection beganBy;
     private Map<String, Long> running = Map.of();
+    /** Of starts that were refused, perhaps because their floor could not be written. */
+    private final Map<String, Long> floors = new HashMap<>();
     /** Who waits for the end of all guests; null while nobody has asked for it. */
     private Asker ending;
 
@@ -45,10 +48,9 @@ final class Presence {
         return peer == beganBy && present != null && present.incarnation().equals(incarnation);
     }
 
-    /** The connection that began has ended, and the incarnation goes on. A stop that it had asked for is off. */
+    /** The connection that began has ended, and the incarnation goes on. */
     void awaitResume() {
         beganBy = null;
-        ending = null;
     }
 
     void resume(Connection peer) {
@@ -74,6 +76,7 @@ final class Presence {
     private void change(PresentIncarnation next) {
         present = next;
         running = Map.of();
+        floors.clear();
         ending = null;
         news.accept(new Reply.PresentChanged(next));
     }
@@ -85,6 +88,10 @@ final class Presence {
         }
         running = guests;
         asker.answer(new Reply.Done());
+    }
+
+    long keepFloor(String guest, long epoch) {
+        return epoch > 0 ? floors.merge(guest, epoch, Math::max) : floors.getOrDefault(guest, 0L);
     }
 
     /** Whether the node is being stopped, and nothing more is to be started. */
