@@ -23,7 +23,8 @@ import java.util.concurrent.TimeoutException;
 final class SilentGuard {
 
     private static final Duration PAUSE = Duration.ofMillis(250);
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    /** The kill begins at most three of these after the guard's deadline. Watchdog time and margin allow at least 1.25 s. */
+    private static final Duration PATIENCE = Duration.ofMillis(250);
     /** Without an answer, one after the other, when it counts as dead already: it may be this process that stood still. */
     private static final int QUESTIONS = 2;
 
