@@ -47,6 +47,7 @@ public final class GuardPeers implements AutoCloseable {
     private final Map<String, GuardContact> toldContacts = new HashMap<>();
     private final Map<String, String> knownAddresses = new HashMap<>();
     private volatile ClusterSettings settings;
+    private volatile boolean isResumed;
     private PeerList told;
 
     public GuardPeers(
@@ -58,7 +59,9 @@ public final class GuardPeers implements AutoCloseable {
         this.host = host;
     }
 
-    public void begin() {
+    /** @param resumed whether the guard has its paths from an earlier process */
+    public void begin(boolean resumed) {
+        isResumed = resumed;
         ticks.begin();
     }
 
@@ -84,7 +87,8 @@ public final class GuardPeers implements AutoCloseable {
 
     private void tell() {
         PeerList peers = peers();
-        if (peers.address().isEmpty()) {
+        boolean wouldDropPaths = isResumed && told == null && host.get() == null && refused.isEmpty();
+        if (peers.address().isEmpty() || wouldDropPaths) {
             return;
         }
         if (!peers.equals(told) && isTaken(guard.setPeers(peers))) {

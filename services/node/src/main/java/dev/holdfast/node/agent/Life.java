@@ -128,7 +128,8 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         Map<String, NodeState> nodes = around.log().nodes();
         nodes.values().forEach(node -> peers.refuse(node.name(), PromiseRules.isRefused(node)));
         NodeState known = nodes.getOrDefault(around.facts().node(), NodeState.absent(around.facts().node()));
-        switch (guard.resume()) {
+        Answer<Reply.Resumed> resumed = guard.resume();
+        switch (resumed) {
             case Answer.Given<Reply.Resumed> given -> resume(given.value(), known, topicId);
             case Answer.Refused<Reply.Resumed> refused when refused.reason() == Refusal.NOT_ARMED -> beginAnew(topicId, true);
             // A guard of an older release does not know the request.
@@ -138,7 +139,7 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
         heart.nameRoles(() -> roles);
         if (announcer != null) {
             heart.announceTo(announcer);
-            peers.begin();
+            peers.begin(resumed.isGiven());
         }
         beatLog.follow();
         filing = new BeatFiling(
