@@ -50,7 +50,7 @@ class SecuredUpgradeIT {
             cluster.awaitAnsweringElsewhere(taken);
             assertThat(cluster.guestProcesses(taken)).isEmpty();
             assertThat(cluster.holdfast(ExitCode.FAILED, "security", "revoke", "--node", cluster.owner()))
-                    .contains("every guest would stop");
+                    .contains("Start the other voters first");
             cluster.proveNobodyFencedBut(taken);
             cluster.proveSafety();
         }

@@ -120,6 +120,10 @@ public final class QuorumWatch {
         if (promised.isPresent()) {
             return onPromises(promised.get().guests());
         }
+        if (!look.lease
+                && guard.get().filter(answer -> !answer.guests().isEmpty()).isPresent()) {
+            return "Its guard still runs guests, as it does while the cluster is disarmed. Nothing restarts or fails over.";
+        }
         return look.lease
                 ? "It holds its lease, but the cluster makes no decisions. No guest can fail over."
                 : "It holds no lease, so it runs no guest. Other nodes keep their guests only while their guards reach each other.";

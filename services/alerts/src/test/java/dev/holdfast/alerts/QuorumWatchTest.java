@@ -77,6 +77,15 @@ class QuorumWatchTest {
     }
 
     @Test
+    void theReportDoesNotDenyGuestsThatADisarmedGuardStillRuns() {
+        minutes(1, WELL);
+        guard = Optional.of(new GuardAnswer("id", false, Duration.ofMinutes(2), List.of("db")));
+        minutes(3, QuorumObservation.NOTHING);
+
+        assertThat(tried.getFirst().text()).contains("still runs guests").doesNotContain("runs no guest");
+    }
+
+    @Test
     void aShortLimitDoesNotTakeANodesOwnStartForALostQuorum() throws IOException {
         Files.writeString(
                 folder.resolve(ReceiversFile.NAME), "webhook: {url: 'http://localhost/hook'}\nnoQuorumAfter: 10s");

@@ -46,7 +46,7 @@ public final class ShutOut {
         if (!Majority.reached(left.size(), voters.size())) {
             List<String> ending = Cost.names(Costs.of(CostFacts.of(state), Plan.shutOut(node)).ends());
             throw Failure.failed("without " + node + ", " + left.size() + " of " + voters.size()
-                    + " voters are live, and every guest would stop" + (ending.isEmpty() ? "" : ": " + Cost.some(ending))
+                    + " voters are live, and " + (ending.isEmpty() ? "the log would stand still" : "every guest would stop: " + Cost.some(ending))
                     + ". Start the other voters first");
         }
         if (state.node(node).isDisarmed() && state.node(node).mayRunWhatItNames()) {
