@@ -147,7 +147,7 @@ final class FenceTests {
         }
     }
 
-    /** An order that closes moves the test on in the same turn. */
+    /** An order that closes moves the test on in the same turn, unless the verdict waits for another node. */
     private String whyWithdrawn() {
         return turn.decisions().stream()
                 .map(Decision::event)
@@ -156,7 +156,7 @@ final class FenceTests {
                         ? Stream.of(withdrawn.reason())
                         : Stream.empty())
                 .findFirst()
-                .orElseThrow();
+                .orElse("the order was withdrawn");
     }
 
     /** There is no verdict until each other node has either beaten since the proof or is suspect. */
