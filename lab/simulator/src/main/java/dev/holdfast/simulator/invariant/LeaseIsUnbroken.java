@@ -72,6 +72,14 @@ public final class LeaseIsUnbroken extends Invariant {
         }
     }
 
+    /** A disk that went back and a log that was cut can give the next boot the same incarnation. Its lease is another one. */
+    @Override
+    public void power(PowerStep step) {
+        if (step instanceof PowerStep.Lost lost) {
+            chains.keySet().removeIf(life -> life.node().equals(lost.node()));
+        }
+    }
+
     private static Chain begun(LeaseStep.Sent first) {
         Chain chain = new Chain();
         chain.until = first.at() + first.lease().toNanos();

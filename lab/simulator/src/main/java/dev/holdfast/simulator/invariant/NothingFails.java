@@ -1,5 +1,7 @@
 package dev.holdfast.simulator.invariant;
 
+import java.util.Arrays;
+
 /** Nothing that the cluster meets is more than its own code can take. */
 public final class NothingFails extends Invariant {
 
@@ -10,7 +12,11 @@ public final class NothingFails extends Invariant {
 
     /** What ended the run instead of an answer. */
     public static Violation violatedBy(RuntimeException failed) {
-        StackTraceElement[] trace = failed.getStackTrace();
-        return new Violation("NothingFails", failed + (trace.length == 0 ? "" : " at " + trace[0]));
+        String place = Arrays.stream(failed.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("dev.holdfast."))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+        return new Violation("NothingFails", failed + place);
     }
 }

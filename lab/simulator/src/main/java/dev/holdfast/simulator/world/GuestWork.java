@@ -118,6 +118,9 @@ final class GuestWork {
 
     private void launch(StartGuest order) {
         Volume volume = life.machine.disk.volume(guest);
+        if (order.newVolume()) {
+            volume.makeFolder();
+        }
         String problem = volume.damage == null ? prepareVolume(order) : null;
         if (volume.damage != null && (volume.live != null || volume.newest() != null)) {
             life.guestReports.file(duty.damaged(order, volume.damage));

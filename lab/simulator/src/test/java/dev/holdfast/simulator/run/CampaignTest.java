@@ -29,9 +29,12 @@ class CampaignTest {
         }
     }
 
-    /** In 740, a node that ran on promises joins anew, and is lost before its guest starts again. */
+    /**
+     * In 740, a node that ran on promises joins anew, and is lost before its guest starts again. In 11116, the order of a fence test
+     * is withdrawn while its verdict waits for a node that runs on promises.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {740, 877, 1926})
+    @ValueSource(longs = {740, 877, 1926, 10_955, 11_042, 11_116, 13_154})
     void rareCoincidencesWithPromisesEndWell(long seed) {
         Told told = new Told();
 

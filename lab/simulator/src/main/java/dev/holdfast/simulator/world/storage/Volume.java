@@ -80,6 +80,12 @@ public final class Volume {
         return true;
     }
 
+    /** A first start makes its folder, so nothing is missing any more. */
+    public void makeFolder() {
+        isMissing = false;
+        onDisk(diskFault);
+    }
+
     /** Where another live volume has taken its place, it lies beside that. */
     public void reappear() {
         if (away != null && live == null) {

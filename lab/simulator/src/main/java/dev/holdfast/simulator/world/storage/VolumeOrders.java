@@ -78,8 +78,10 @@ final class VolumeOrders {
                 return;
             }
             volume.makeBranch();
+            // A guard that has died since the check above had no such guest.
+            boolean isUsed = machine.guard != null && replication.inUse(guest);
             world.invariants.volume(new VolumeChange.Promoted(
-                    guest, machine.name, order.epoch(), newest.snapshot(), order.minimum(), replication.inUse(guest)));
+                    guest, machine.name, order.epoch(), newest.snapshot(), order.minimum(), isUsed));
             life.in(world.chance.millis(1, 10), () -> {
                 if (cut) {
                     cutShort(order);
