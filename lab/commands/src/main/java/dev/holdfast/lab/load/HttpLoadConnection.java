@@ -30,9 +30,10 @@ public final class HttpLoadConnection implements LoadConnection {
         ask("add?" + row.run() + "/" + row.id() + "/" + row.payload() + "/" + row.checksum(), settings.answerTimeout());
     }
 
+    /** Finds only a recent row. A search of all rows takes an emulated machine over a second after half an hour. */
     @Override
     public Optional<LoadRow> read(int id) throws TimeoutException, ExecutionException, InterruptedException {
-        return row(ask("rows?" + settings.run() + "/" + id + "/", settings.answerTimeout()).strip(), settings.run());
+        return row(ask("last?" + settings.run() + "/" + id + "/", settings.answerTimeout()).strip(), settings.run());
     }
 
     @Override
