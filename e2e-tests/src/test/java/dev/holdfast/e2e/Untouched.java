@@ -41,6 +41,7 @@ final class Untouched implements AutoCloseable {
 
     static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration OWN_PAUSE = Duration.ofMillis(250);
     private static final int ROWS_PER_SECOND = 20;
 
     static {
@@ -82,12 +83,31 @@ final class Untouched implements AutoCloseable {
 
     private final TestCluster cluster;
     private final Client program;
+    private final Thread ownPauses = Thread.ofPlatform().daemon().start(Untouched::sayOwnPauses);
     /** Null without a machine. */
     private Client machine;
 
     private Untouched(TestCluster cluster) {
         this.cluster = cluster;
         this.program = new Client(LoadSettings.of(cluster.url(), "run" + System.nanoTime()));
+    }
+
+    /** The clients share the processors with all nodes, which come first. This tells their own pauses from those of a guest. */
+    private static void sayOwnPauses() {
+        try {
+            while (true) {
+                long before = System.nanoTime();
+                Thread.sleep(OWN_PAUSE.dividedBy(5));
+                Duration slept = Duration.ofNanos(System.nanoTime() - before);
+                if (slept.compareTo(OWN_PAUSE) > 0) {
+                    System.out.printf(
+                            "%s the clients themselves stood still for %d ms%n",
+                            LocalTime.now(ZoneOffset.UTC), slept.toMillis());
+                }
+            }
+        } catch (InterruptedException closed) {
+            // The guests are no longer watched.
+        }
     }
 
     /** The cluster's database alone. */
@@ -227,6 +247,7 @@ final class Untouched implements AutoCloseable {
 
     @Override
     public void close() {
+        ownPauses.interrupt();
         program.load.close();
         if (machine != null) {
             machine.load.close();
