@@ -19,10 +19,13 @@ import org.slf4j.LoggerFactory;
 public final class TcpListeners implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TcpListeners.class);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
+    private static final Duration ENDS_WITHIN = Duration.ofSeconds(5);
+
+    private record Listener(ServerSocket socket, Thread thread) {}
 
     private final int port;
     private final PipeRoute.Taker taker;
-    private final Map<String, ServerSocket> sockets = new HashMap<>();
+    private final Map<String, Listener> sockets = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
     private boolean closed;
 
@@ -35,7 +38,7 @@ public final class TcpListeners implements AutoCloseable {
     public synchronized void listenOn(List<String> addresses) {
         for (String address : Set.copyOf(sockets.keySet())) {
             if (!addresses.contains(address)) {
-                close(sockets.remove(address));
+                end(sockets.remove(address));
             }
         }
         unusable.retainAll(addresses);
@@ -49,9 +52,10 @@ public final class TcpListeners implements AutoCloseable {
     private void listen(String address) {
         try {
             ServerSocket socket = new ServerSocket(port, 0, InetAddress.ofLiteral(address));
-            sockets.put(address, socket);
+            Thread thread =
+                    Thread.ofPlatform().daemon().name("replica-listener").start(() -> accept(socket));
+            sockets.put(address, new Listener(socket, thread));
             unusable.remove(address);
-            Thread.ofPlatform().daemon().name("replica-listener").start(() -> accept(socket));
             LOG.info("Replication also listens on {}:{}", address, port);
         } catch (IOException failed) {
             if (unusable.add(address)) {
@@ -65,7 +69,9 @@ public final class TcpListeners implements AutoCloseable {
             try {
                 pass(socket.accept());
             } catch (IOException closedOrOutOfFiles) {
-                LockSupport.parkNanos(AFTER_FAILURE.toNanos());
+                if (!socket.isClosed()) {
+                    LockSupport.parkNanos(AFTER_FAILURE.toNanos());
+                }
             }
         }
     }
@@ -75,6 +81,16 @@ public final class TcpListeners implements AutoCloseable {
             taker.take(TcpConnection.of(accepted));
         } catch (IOException notTaken) {
             close(accepted);
+        }
+    }
+
+    /** The kernel keeps a closed socket, and takes connections on it, until the thread that waits there has left it. */
+    private static void end(Listener listener) {
+        close(listener.socket());
+        try {
+            listener.thread().join(ENDS_WITHIN);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
         }
     }
 
