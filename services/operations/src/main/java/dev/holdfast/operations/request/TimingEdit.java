@@ -18,7 +18,7 @@ public final class TimingEdit {
 
     private final Map<String, Duration> durations = new LinkedHashMap<>();
     private double rho;
-    private boolean quick;
+    private String name;
 
     /**
      * @param timing to begin with
@@ -34,7 +34,7 @@ public final class TimingEdit {
         durations.put("feed", timing.feed());
         durations.put("margin", timing.margin());
         rho = timing.rho();
-        quick = timing.isQuick();
+        name = timing.isQuick() || timing.isRapid() ? timing.profile() : OWN;
     }
 
     /**
@@ -86,12 +86,12 @@ public final class TimingEdit {
     }
 
     /**
-     * The changed timing. Single values on top of profile quick leave it that profile, as its lease has no fixed value.
+     * The changed timing. Single values on top of profile quick or rapid leave it that profile, as its name allows its short lease.
      *
      * @throws IllegalArgumentException with the arithmetic, if its values cannot go together
      */
     public Timing done() {
-        Timing own = named(quick ? Timing.QUICK.profile() : OWN);
+        Timing own = named(name);
         return NAMED.stream().filter(known -> named(known.profile()).equals(known)).findFirst().orElse(own);
     }
 

@@ -26,6 +26,13 @@ class TimingEditTest {
     }
 
     @Test
+    void profileRapidKeepsItsNameWithoutWhichItsLeaseIsRefused() {
+        assertThat(new TimingEdit(Timing.DEFAULT).profile("rapid").done()).isEqualTo(Timing.RAPID);
+        assertThat(new TimingEdit(Timing.RAPID).set("lease=3s").done())
+                .isEqualTo(Timing.RAPID.withLease(Duration.ofSeconds(3)));
+    }
+
+    @Test
     void valuesThatAreThoseOfAProfileHaveItsName() {
         assertThat(new TimingEdit(new TimingEdit(Timing.FAST).set("lease=8s").done()).set("lease=7s").done())
                 .isEqualTo(Timing.FAST);
