@@ -40,6 +40,8 @@ final class PoolReport {
     private final Map<String, String> sections;
     private final List<Device> devices;
     private final ZoneId zone;
+    /** So many of the devices hold data. Logs, caches and spares follow. */
+    private final int holdingData;
 
     /**
      * @param depth of its indentation
@@ -63,7 +65,8 @@ final class PoolReport {
         }
     }
 
-    private PoolReport(Map<String, String> sections, List<Device> devices, ZoneId zone) {
+    private PoolReport(Map<String, String> sections, List<Device> devices, int holdingData, ZoneId zone) {
+        this.holdingData = holdingData;
         this.sections = sections;
         this.devices = devices;
         this.zone = zone;
@@ -76,6 +79,7 @@ final class PoolReport {
     static PoolReport parse(List<String> lines, ZoneId zone) {
         Map<String, String> sections = new LinkedHashMap<>();
         List<Device> devices = new ArrayList<>();
+        int holdingData = Integer.MAX_VALUE;
         String section = "";
         for (String line : lines) {
             Matcher head = SECTION.matcher(line);
@@ -83,6 +87,9 @@ final class PoolReport {
                 section = head.group(1);
                 sections.put(section, head.group(2) == null ? "" : head.group(2));
             } else if (section.equals("config")) {
+                if (!devices.isEmpty() && line.matches("\t(logs|cache|spares)(\\s.*)?")) {
+                    holdingData = Math.min(holdingData, devices.size());
+                }
                 Matcher device = DEVICE.matcher(line);
                 if (device.matches() && !device.group(2).equals("NAME")) {
                     devices.add(device(device));
@@ -94,7 +101,7 @@ final class PoolReport {
         if (!sections.containsKey("state") || devices.isEmpty()) {
             throw new IllegalArgumentException("zpool status is not understood: " + lines);
         }
-        return new PoolReport(sections, devices, zone);
+        return new PoolReport(sections, devices, Math.min(holdingData, devices.size()), zone);
     }
 
     private static Device device(Matcher found) {
@@ -152,6 +159,12 @@ final class PoolReport {
     /** Names of the files and disks that serve. */
     List<String> online() {
         return leaves().stream().filter(device -> device.state().equals("ONLINE")).map(Device::name).toList();
+    }
+
+    /** Whether no disk that holds data stands alone, directly below the pool. */
+    boolean isRedundant() {
+        List<Device> leaves = leaves();
+        return devices.subList(1, holdingData).stream().noneMatch(device -> device.depth() == devices.get(1).depth() && leaves.contains(device));
     }
 
     /** Files and disks, not what is made of them. */
