@@ -2072,7 +2072,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: node.heartbeats-value
       x-version: 5
-      x-derived-id: 1315628166
+      x-derived-id: 1262208269
       schema:
         type: record
         name: NodeHeartbeatsValue
@@ -2335,6 +2335,10 @@ components:
                                       Those of guests are left out.
                             doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                             default: []
+                          - name: reservedBytes
+                            type: long
+                            doc: 'Memory that it keeps for Linux, Holdfast, QEMU and ZFS, in bytes. 0: machines may have all.'
+                            default: 0
                     doc: 'What the node has for virtual machines, when that is news. Null: as it was said before.'
                     default: null
                   - name: roles
@@ -3224,8 +3228,10 @@ components:
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
-                                    node. An emulated machine that names none gets max.
+                                  doc: Model of the processor, such as Skylake-Server or x86-64-v3. host is that of its node,
+                                    and migrates live only between equal ones. For auto, commands put the best model that
+                                    all nodes have, or the present one if a file is added again. An emulated machine that
+                                    names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
@@ -3586,7 +3592,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 6
-      x-derived-id: 1461661314
+      x-derived-id: 1426973359
       schema:
         type: record
         name: OperatorCommandsValue
@@ -3690,6 +3696,10 @@ components:
                             type: long
                             doc: Limit for a machine's memory; 0 for that of its node.
                             default: 0
+                          - name: live
+                            type: boolean
+                            doc: Whether a machine stays unless it can migrate live. Then cold does not count.
+                            default: false
                       - type: record
                         name: ClearGuest
                         doc: Ends the error state of a guest, after a person has looked at it.
@@ -4755,8 +4765,10 @@ components:
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
-                                    node. An emulated machine that names none gets max.
+                                  doc: Model of the processor, such as Skylake-Server or x86-64-v3. host is that of its node,
+                                    and migrates live only between equal ones. For auto, commands put the best model that
+                                    all nodes have, or the present one if a file is added again. An emulated machine that
+                                    names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
@@ -5165,7 +5177,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
       x-version: 4
-      x-derived-id: 2134408849
+      x-derived-id: 1243869587
       schema:
         type: record
         name: GuestReportsValue
@@ -5394,6 +5406,32 @@ components:
                       values: string
                     doc: For each guest that cannot start there, what the node lacks apart from memory, as the end of a sentence
                       that begins with the node.
+                  - name: processor
+                    type:
+                      - 'null'
+                      - type: record
+                        name: Processor
+                        doc: What a node's processor gives to machines under KVM.
+                        fields:
+                          - name: vendor
+                            type: string
+                            doc: As CPUID names it, for example GenuineIntel.
+                          - name: features
+                            type: string
+                            doc: A hash of all features that a machine with the model host has there.
+                          - name: models
+                            type:
+                              type: array
+                              items: string
+                            doc: The named models that it can run, the best first; at most 128.
+                    doc: 'What its processor gives to machines. Null: it has no KVM, or has not said.'
+                    default: null
+                  - name: restarts
+                    type:
+                      type: map
+                      values: string
+                    doc: For each machine that runs there and cannot migrate live to any node, why not.
+                    default: {}
               - type: record
                 name: ActionPerformed
                 doc: What came of a PerformAction.
@@ -5481,6 +5519,10 @@ components:
                             - string
                           doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
                           default: null
+                        - name: charging
+                          type: boolean
+                          doc: Whether its UPS has mains power, and too little charge for another outage.
+                          default: false
                     doc: What it has and allows.
                   - name: runtimeMs
                     type:
@@ -6915,7 +6957,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1365043357
+      x-derived-id: 1789503210
       schema:
         type: record
         name: ClusterEventsValue
@@ -7624,6 +7666,11 @@ components:
                                                     at most 16. Those of guests are left out.
                                           doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                                           default: []
+                                        - name: reservedBytes
+                                          type: long
+                                          doc: 'Memory that it keeps for Linux, Holdfast, QEMU and ZFS, in bytes. 0: machines
+                                            may have all.'
+                                          default: 0
                                   doc: 'What the node has for virtual machines, when that is news. Null: as it was said before.'
                                   default: null
                                 - name: roles
@@ -8423,8 +8470,10 @@ components:
                                           doc: Processors, 1 to 288.
                                         - name: cpu
                                           type: string
-                                          doc: Model of the processor that all its nodes have, such as Westmere; host is that
-                                            of the node. An emulated machine that names none gets max.
+                                          doc: Model of the processor, such as Skylake-Server or x86-64-v3. host is that of
+                                            its node, and migrates live only between equal ones. For auto, commands put the
+                                            best model that all nodes have, or the present one if a file is added again. An
+                                            emulated machine that names none gets max.
                                         - name: type
                                           type:
                                             - 'null'
@@ -9664,7 +9713,8 @@ components:
                                       on again. READINESS: no other node could start a guest. DISK: a file system of a node
                                       fills or has failed. PROMISES: the guard of a node gets too few promises. LOST_PATH:
                                       a network path between two guards is lost. ONE_PATH: two guards have only one network
-                                      path.'
+                                      path. LONG_MAINTENANCE: a node has been in maintenance for a day. LONG_OFF: a voter
+                                      in maintenance has been off for an hour.'
                                     symbols:
                                       - CLUSTER
                                       - NODE
@@ -9680,6 +9730,8 @@ components:
                                       - PROMISES
                                       - LOST_PATH
                                       - ONE_PATH
+                                      - LONG_MAINTENANCE
+                                      - LONG_OFF
                                   doc: What is wrong.
                                 - name: name
                                   type: string
@@ -10755,6 +10807,32 @@ components:
                                   type: long
                                   doc: Memory that machines can have on the node in all, those that run there included, in
                                     bytes.
+                                - name: processor
+                                  type:
+                                    - 'null'
+                                    - type: record
+                                      name: Processor
+                                      doc: What a node's processor gives to machines under KVM.
+                                      fields:
+                                        - name: vendor
+                                          type: string
+                                          doc: As CPUID names it, for example GenuineIntel.
+                                        - name: features
+                                          type: string
+                                          doc: A hash of all features that a machine with the model host has there.
+                                        - name: models
+                                          type:
+                                            type: array
+                                            items: string
+                                          doc: The named models that it can run, the best first; at most 128.
+                                  doc: 'What its processor gives to machines. Null: it has no KVM, or has not said.'
+                                  default: null
+                                - name: restarts
+                                  type:
+                                    type: map
+                                    values: string
+                                  doc: For each machine that runs there and cannot migrate live to any node, why not.
+                                  default: {}
                             doc: What it found.
                       - type: record
                         name: BackupTimeNoted
@@ -11306,6 +11384,10 @@ components:
                                           - string
                                         doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
                                         default: null
+                                      - name: charging
+                                        type: boolean
+                                        doc: Whether its UPS has mains power, and too little charge for another outage.
+                                        default: false
                                   doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
                                 - name: sinceNs
                                   type: long
@@ -11440,7 +11522,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1309909559
+      x-derived-id: 1193085609
       schema:
         type: record
         name: ClusterStateValue
@@ -11857,7 +11939,8 @@ components:
                                               no other node could start a guest. DISK: a file system of a node fills or has
                                               failed. PROMISES: the guard of a node gets too few promises. LOST_PATH: a network
                                               path between two guards is lost. ONE_PATH: two guards have only one network
-                                              path.'
+                                              path. LONG_MAINTENANCE: a node has been in maintenance for a day. LONG_OFF:
+                                              a voter in maintenance has been off for an hour.'
                                             symbols:
                                               - CLUSTER
                                               - NODE
@@ -11873,6 +11956,8 @@ components:
                                               - PROMISES
                                               - LOST_PATH
                                               - ONE_PATH
+                                              - LONG_MAINTENANCE
+                                              - LONG_OFF
                                           doc: What is wrong.
                                         - name: name
                                           type: string
@@ -12328,6 +12413,10 @@ components:
                                             - string
                                           doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such problem.'
                                           default: null
+                                        - name: charging
+                                          type: boolean
+                                          doc: Whether its UPS has mains power, and too little charge for another outage.
+                                          default: false
                                     doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
                                   - name: sinceNs
                                     type: long
@@ -12733,6 +12822,10 @@ components:
                                       Those of guests are left out.
                             doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                             default: []
+                          - name: reservedBytes
+                            type: long
+                            doc: 'Memory that it keeps for Linux, Holdfast, QEMU and ZFS, in bytes. 0: machines may have all.'
+                            default: 0
                     doc: 'What it has for virtual machines, as its beats said last. Null: not known.'
                     default: null
                   - name: fencing
@@ -13261,6 +13354,32 @@ components:
                           - name: memoryBytes
                             type: long
                             doc: Memory that machines can have on the node in all, those that run there included, in bytes.
+                          - name: processor
+                            type:
+                              - 'null'
+                              - type: record
+                                name: Processor
+                                doc: What a node's processor gives to machines under KVM.
+                                fields:
+                                  - name: vendor
+                                    type: string
+                                    doc: As CPUID names it, for example GenuineIntel.
+                                  - name: features
+                                    type: string
+                                    doc: A hash of all features that a machine with the model host has there.
+                                  - name: models
+                                    type:
+                                      type: array
+                                      items: string
+                                    doc: The named models that it can run, the best first; at most 128.
+                            doc: 'What its processor gives to machines. Null: it has no KVM, or has not said.'
+                            default: null
+                          - name: restarts
+                            type:
+                              type: map
+                              values: string
+                            doc: For each machine that runs there and cannot migrate live to any node, why not.
+                            default: {}
                     doc: 'Its last check of which guests it can start. Null: it never reported one.'
                     default: null
                   - name: guard
@@ -13821,8 +13940,10 @@ components:
                                   doc: Processors, 1 to 288.
                                 - name: cpu
                                   type: string
-                                  doc: Model of the processor that all its nodes have, such as Westmere; host is that of the
-                                    node. An emulated machine that names none gets max.
+                                  doc: Model of the processor, such as Skylake-Server or x86-64-v3. host is that of its node,
+                                    and migrates live only between equal ones. For auto, commands put the best model that
+                                    all nodes have, or the present one if a file is added again. An emulated machine that
+                                    names none gets max.
                                 - name: type
                                   type:
                                     - 'null'
@@ -15471,7 +15592,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1635962080
+      x-derived-id: 1437855666
       schema:
         type: record
         name: AuditJournalValue
@@ -16246,6 +16367,11 @@ components:
                                                           at most 16. Those of guests are left out.
                                                 doc: 'Its network interfaces, at most 64. Empty: they are not known.'
                                                 default: []
+                                              - name: reservedBytes
+                                                type: long
+                                                doc: 'Memory that it keeps for Linux, Holdfast, QEMU and ZFS, in bytes. 0:
+                                                  machines may have all.'
+                                                default: 0
                                         doc: 'What the node has for virtual machines, when that is news. Null: as it was said
                                           before.'
                                         default: null
@@ -17062,8 +17188,10 @@ components:
                                                 doc: Processors, 1 to 288.
                                               - name: cpu
                                                 type: string
-                                                doc: Model of the processor that all its nodes have, such as Westmere; host
-                                                  is that of the node. An emulated machine that names none gets max.
+                                                doc: Model of the processor, such as Skylake-Server or x86-64-v3. host is
+                                                  that of its node, and migrates live only between equal ones. For auto, commands
+                                                  put the best model that all nodes have, or the present one if a file is
+                                                  added again. An emulated machine that names none gets max.
                                               - name: type
                                                 type:
                                                   - 'null'
@@ -18311,7 +18439,9 @@ components:
                                             fence level, or is not switched on again. READINESS: no other node could start
                                             a guest. DISK: a file system of a node fills or has failed. PROMISES: the guard
                                             of a node gets too few promises. LOST_PATH: a network path between two guards
-                                            is lost. ONE_PATH: two guards have only one network path.'
+                                            is lost. ONE_PATH: two guards have only one network path. LONG_MAINTENANCE: a
+                                            node has been in maintenance for a day. LONG_OFF: a voter in maintenance has been
+                                            off for an hour.'
                                           symbols:
                                             - CLUSTER
                                             - NODE
@@ -18327,6 +18457,8 @@ components:
                                             - PROMISES
                                             - LOST_PATH
                                             - ONE_PATH
+                                            - LONG_MAINTENANCE
+                                            - LONG_OFF
                                         doc: What is wrong.
                                       - name: name
                                         type: string
@@ -19409,6 +19541,32 @@ components:
                                         type: long
                                         doc: Memory that machines can have on the node in all, those that run there included,
                                           in bytes.
+                                      - name: processor
+                                        type:
+                                          - 'null'
+                                          - type: record
+                                            name: Processor
+                                            doc: What a node's processor gives to machines under KVM.
+                                            fields:
+                                              - name: vendor
+                                                type: string
+                                                doc: As CPUID names it, for example GenuineIntel.
+                                              - name: features
+                                                type: string
+                                                doc: A hash of all features that a machine with the model host has there.
+                                              - name: models
+                                                type:
+                                                  type: array
+                                                  items: string
+                                                doc: The named models that it can run, the best first; at most 128.
+                                        doc: 'What its processor gives to machines. Null: it has no KVM, or has not said.'
+                                        default: null
+                                      - name: restarts
+                                        type:
+                                          type: map
+                                          values: string
+                                        doc: For each machine that runs there and cannot migrate live to any node, why not.
+                                        default: {}
                                   doc: What it found.
                             - type: record
                               name: BackupTimeNoted
@@ -19964,6 +20122,10 @@ components:
                                               doc: 'Why its host.yaml is unusable, or its UPS does not answer. Null: no such
                                                 problem.'
                                               default: null
+                                            - name: charging
+                                              type: boolean
+                                              doc: Whether its UPS has mains power, and too little charge for another outage.
+                                              default: false
                                         doc: Its last report. Its UPS is LOW from when the runtime is short until the power
                                           returns.
                                       - name: sinceNs

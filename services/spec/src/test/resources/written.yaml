@@ -225,7 +225,7 @@ name: vm
 machine:
   memory: 1GiB
   cpus: 1
-  cpu: host
+  cpu: auto
   firmware: bios
   disks:
   - file: a.raw
@@ -274,7 +274,7 @@ name: vm
 machine:
   memory: 1GiB
   cpus: 1
-  cpu: host
+  cpu: auto
   firmware: bios
   disks:
   - file: a.raw

@@ -72,6 +72,7 @@ final class GuestProgram {
         if (order.incoming() == null) {
             awaitVolume(sockets);
         }
+        node.volumes().expectDisks(spec.storageName(), spec.machine().disks());
         MachineProgram machine =
                 MachineProgram.of(spec, live, values.address(), sockets, node.machineId(), lookups, order.generationId());
         if (machine.account() != null) {

@@ -2,12 +2,15 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -74,6 +77,16 @@ public interface GuestVolumes {
 
     /** A new guest runs: from now on what is in its volume is its data, and never that of another new one. */
     void started(String guest) throws IOException;
+
+    /** To be called before a disk is made in the live volume. */
+    default void expectDisks(String guest) throws IOException {}
+
+    /** The same, if one of those disks is yet to be made. */
+    default void expectDisks(String guest, List<MachineDisk> disks) throws IOException {
+        if (disks.stream().anyMatch(disk -> disk.sizeBytes() != null && Files.notExists(live(guest).resolve(disk.file())))) {
+            expectDisks(guest);
+        }
+    }
 
     /** A machine is started next. If this fails, it must not be. */
     default void machineStarts(String guest) throws IOException {}

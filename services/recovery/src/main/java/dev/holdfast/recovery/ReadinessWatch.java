@@ -3,6 +3,7 @@ package dev.holdfast.recovery;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.node.Processor;
 import dev.holdfast.core.readiness.Needs;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.GuestState;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -47,11 +49,13 @@ public final class ReadinessWatch implements AutoCloseable {
     private final Log log;
     private final Supplier<Duration> clock;
     private final Lookups lookups;
+    private final MigrationCheck migration;
     private final GuestChecks checks = new GuestChecks(HANGS_AFTER);
     private final Thread thread = Thread.ofPlatform().name("readiness").daemon().unstarted(this::run);
     private final Semaphore woken = new Semaphore(0);
 
     private Map<String, GuestSpec> checkedSpecs = Map.of();
+    private List<String> checkedRuns = List.of();
     private List<Long> knownRefusals = List.of();
     private ReadinessReport newest;
     private ReadinessReport filed;
@@ -76,6 +80,7 @@ public final class ReadinessWatch implements AutoCloseable {
         this.log = log;
         this.clock = clock;
         this.lookups = new Lookups(clock);
+        this.migration = new MigrationCheck(node, lookups);
     }
 
     /**
@@ -147,8 +152,13 @@ public final class ReadinessWatch implements AutoCloseable {
             lookups.forget();
             isDue = true;
         }
-        if (wasRefused || newest == null || !specs.equals(checkedSpecs) || hasPassed(EVERY, newest)) {
-            check(allowed);
+        List<GuestState> running =
+                guests.get().stream().filter(migration::runsHere).toList();
+        List<String> runs = running.stream().map(migration::stamp).sorted().toList();
+        boolean hasChanged = !specs.equals(checkedSpecs) || !runs.equals(checkedRuns);
+        if (wasRefused || newest == null || hasChanged || hasPassed(EVERY, newest)) {
+            check(allowed, running);
+            checkedRuns = runs;
             isDue |= specs.values().stream().anyMatch(spec -> Needs.areNew(checkedSpecs.get(spec.name()), spec));
             checkedSpecs = specs;
         }
@@ -181,7 +191,7 @@ public final class ReadinessWatch implements AutoCloseable {
         return clock.get().minus(since.at()).compareTo(time) >= 0;
     }
 
-    private void check(List<GuestState> allowed) throws InterruptedException {
+    private void check(List<GuestState> allowed, List<GuestState> running) throws InterruptedException {
         Map<String, String> lacks =
                 checks.run(allowed.stream().map(GuestState::spec).toList(), this::lack);
         sayNews(newest == null ? Map.of() : newest.lacks(), lacks);
@@ -191,8 +201,34 @@ public final class ReadinessWatch implements AutoCloseable {
         // Each new figure is a decision on the log.
         boolean isNews = filed == null || !machines.isEmpty() && memory.hasLeft(filed.memoryBytes(), bytes);
         long reported = isNews ? memory.rounded(bytes) : filed.memoryBytes();
-        newest = new ReadinessReport(node.node(), node.incarnation(), clock.get(), reported, lacks);
-        isDue |= isNews || !filed.lacks().equals(lacks) || hasPassed(NodeChecks.REPEATED_AFTER, filed);
+        newest = new ReadinessReport(
+                node.node(),
+                node.incarnation(),
+                clock.get(),
+                reported,
+                lacks,
+                migration.processor(),
+                restarts(running));
+        isDue |= isNews
+                || !filed.lacks().equals(lacks)
+                || !filed.restarts().equals(newest.restarts())
+                || !Objects.equals(loggedProcessor(), newest.processor())
+                || hasPassed(NodeChecks.REPEATED_AFTER, filed);
+    }
+
+    /** Not what was filed: the schemas of 0.3 drop it. */
+    private Processor loggedProcessor() {
+        return node.nodes().get().stream()
+                .filter(each -> each.name().equals(node.node()) && each.readiness() != null)
+                .findFirst()
+                .map(each -> each.readiness().processor())
+                .orElse(null);
+    }
+
+    private Map<String, String> restarts(List<GuestState> running) throws InterruptedException {
+        Map<String, GuestState> byName = running.stream().collect(Collectors.toMap(GuestState::name, guest -> guest));
+        return checks.run(
+                running.stream().map(GuestState::spec).toList(), spec -> migration.obstacle(byName.get(spec.name())));
     }
 
     private Optional<String> lack(GuestSpec spec) {

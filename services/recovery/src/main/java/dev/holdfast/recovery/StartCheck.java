@@ -14,6 +14,7 @@ import dev.holdfast.host.lookup.Programs;
 import dev.holdfast.host.process.GuestSecrets;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.qemu.command.Prerequisites;
+import dev.holdfast.qemu.command.ProcessorModels;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
     Optional<String> ahead() {
         try {
             requirements();
+            processor();
             return volume().or(this::user)
                     .or(() -> program("command", spec.command()))
                     .or(this::probe);
@@ -69,6 +71,19 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
             }
             for (Map.Entry<String, String> variable : new TreeMap<>(spec.environmentWith(values)).entrySet()) {
                 secret("environment." + variable.getKey(), variable.getValue());
+            }
+        } catch (Lack lack) {
+            throw lack;
+        } catch (IOException failed) {
+            throw new Lack("fails its check: " + failed.getMessage(), failed.getMessage());
+        }
+    }
+
+    /** A start does not wait for this: QEMU refuses it just as fast. */
+    private void processor() throws Lack {
+        try {
+            if (spec.machine() != null) {
+                ProcessorModels.require(spec.machine(), lookups);
             }
         } catch (Lack lack) {
             throw lack;

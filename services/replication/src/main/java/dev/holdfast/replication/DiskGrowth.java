@@ -6,6 +6,8 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.qemu.command.RunningDrives;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -37,7 +40,7 @@ final class DiskGrowth {
 
     private final StartGuest start;
     private final Path live;
-    private final Path socket;
+    private final MachineSockets sockets;
     private final BooleanSupplier runs;
     private final Consumer<ReplicaReport> reports;
     private final AtomicBoolean busy = new AtomicBoolean();
@@ -46,10 +49,15 @@ final class DiskGrowth {
     private long triedAt;
 
     /** The supplier says whether this very run is there. */
-    DiskGrowth(StartGuest start, Path live, Path socket, BooleanSupplier runs, Consumer<ReplicaReport> reports) {
+    DiskGrowth(
+            StartGuest start,
+            Path live,
+            MachineSockets sockets,
+            BooleanSupplier runs,
+            Consumer<ReplicaReport> reports) {
         this.start = start;
         this.live = live;
-        this.socket = socket;
+        this.sockets = sockets;
         this.runs = runs;
         this.reports = reports;
     }
@@ -60,6 +68,7 @@ final class DiskGrowth {
                 && running.runner().epoch() == start.epoch();
         if (!isThisRun
                 || guest.disks().equals(measured)
+                        && guest.spec().equals(tried)
                         && tooSmall(guest.spec(), measured).isEmpty()) {
             return;
         }
@@ -95,9 +104,7 @@ final class DiskGrowth {
 
     /** Grows what is too small for that specification. */
     void grow(GuestSpec wanted) throws IOException {
-        List<String> drives =
-                start.spec().machine().disks().stream().map(MachineDisk::file).toList();
-        try (MonitorDialog qemu = new MonitorDialog(socket, ANSWERS_WITHIN)) {
+        try (MonitorDialog qemu = new MonitorDialog(sockets.copies(), ANSWERS_WITHIN)) {
             // QEMU would also cut a disk, and a later run has the same socket and may have other disks.
             if (!runs.getAsBoolean()) {
                 return;
@@ -105,7 +112,7 @@ final class DiskGrowth {
             for (MachineDisk disk : tooSmall(wanted, sizes(wanted))) {
                 qemu.ask(
                         "block_resize",
-                        "{\"device\":\"disk%d\",\"size\":%d}".formatted(drives.indexOf(disk.file()), disk.sizeBytes()));
+                        "{\"device\":\"%s\",\"size\":%d}".formatted(device(disk).orElseThrow(), disk.sizeBytes()));
             }
         }
     }
@@ -113,12 +120,19 @@ final class DiskGrowth {
     /** Of the disks that it runs with and still has. */
     private Map<String, Long> sizes(GuestSpec wanted) throws IOException {
         Map<String, Long> sizes = new TreeMap<>();
-        for (MachineDisk disk : disks(start.spec()).toList()) {
-            if (disks(wanted).anyMatch(other -> other.file().equals(disk.file()))) {
+        for (MachineDisk disk : disks(wanted).toList()) {
+            if (device(disk).isPresent()) {
                 sizes.put(disk.file(), Files.size(live.resolve(disk.file())));
             }
         }
         return sizes;
+    }
+
+    /** Empty unless it runs with that disk, since its start or later. */
+    private Optional<String> device(MachineDisk disk) throws IOException {
+        return Optional.ofNullable(new RunningDrives(start.spec().machine(), sockets)
+                .disks()
+                .get(Path.of(disk.file()).normalize().toString()));
     }
 
     private static List<MachineDisk> tooSmall(GuestSpec wanted, Map<String, Long> sizes) {

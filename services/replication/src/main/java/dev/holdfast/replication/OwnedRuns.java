@@ -134,7 +134,7 @@ final class OwnedRuns implements AutoCloseable {
                     new DiskGrowth(
                             start,
                             driver.livePath(volume),
-                            MachineSockets.of(guard.runFolder(), start.guest()).copies(),
+                            MachineSockets.of(guard.runFolder(), start.guest()),
                             () -> run.state() == OwnedProcess.State.RUN,
                             this::fileIfCarried));
         }

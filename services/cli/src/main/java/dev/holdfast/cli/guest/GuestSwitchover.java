@@ -1,14 +1,19 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.terminal.Confirmation;
+import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.core.decide.placement.LiveMoves;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.guest.FollowedMove;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,6 +30,12 @@ final class GuestSwitchover extends GuestChange {
     @Option(names = "--cold", description = "Shut a machine down and boot it there, instead of migrating it live.")
     private boolean cold;
 
+    @Option(names = "--live", description = "Refuse to restart a machine that cannot migrate live.")
+    private boolean live;
+
+    @Option(names = "--yes", description = "At a terminal, do not ask before a machine is restarted.")
+    private boolean yes;
+
     @Option(names = "--bandwidth", paramLabel = "SIZE", description = "Memory to send per second, for example 50MiB. Default: the node's limit")
     private String bandwidth;
 
@@ -36,13 +47,33 @@ final class GuestSwitchover extends GuestChange {
 
     @Override
     protected void weigh(ClusterAccess access, String guest) {
-        if (!cancel) {
-            costs().warn(access, Plan.of(request(guest)));
+        if (cold && live) {
+            throw Failure.badInput("give either --cold or --live");
         }
+        if (cancel) {
+            return;
+        }
+        costs().warn(access, Plan.of(request(guest)));
+        if (Terminal.isPresent() && !cold && !live && !yes) {
+            allowNoSurprise(access, guest);
+        }
+    }
+
+    /** A person agrees to a restart, or the machine stays if one turns out to be needed. */
+    private void allowNoSurprise(ClusterAccess access, String guest) {
+        if (!costs().found().restarts().isEmpty()) {
+            Confirmation.require(guest + " shuts down, and boots on the other node.", "yes");
+            return;
+        }
+        ClusterState state = new StateReader(access).stateOrEmpty();
+        live = state.guests().containsKey(guest) && LiveMoves.isExpected(state, state.guests().get(guest), to);
     }
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {
+        if (live && !operator.canAsk(request(guest))) {
+            throw Failure.failed("--live needs the schemas of this release; run 'holdfast schemas register' first");
+        }
         if (cancel || !waits) {
             return operator.ask(cancel ? new OperatorCommand.CancelMove(guest) : request(guest));
         }
@@ -52,7 +83,7 @@ final class GuestSwitchover extends GuestChange {
     }
 
     private OperatorCommand.Switchover request(String guest) {
-        return new OperatorCommand.Switchover(guest, to == null ? null : knownNode(to), cold, bytesPerSecond());
+        return new OperatorCommand.Switchover(guest, to == null ? null : knownNode(to), cold, bytesPerSecond(), live);
     }
 
     private long bytesPerSecond() {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "Each host must allow it in its host.yaml."
         },
         footer = {
-            "  ./holdfast cluster reboot --run 'apt-get -y upgrade' --return",
+            "  ./holdfast cluster reboot --run /usr/local/sbin/update --return",
             "  ./holdfast cluster reboot --cancel"
         })
 final class ClusterRebootCommand extends ChangingVerb {

@@ -27,9 +27,11 @@ import java.util.stream.Stream;
  *                    empty means plain directories in the node's folder
  * @param secure      whether the brokers ask everybody who they are, and nodes sign what they write; never taken back
  * @param domain      makes the nodes' host names those of this cluster alone; fixed at init. Empty in most clusters
+ * @param reservesMemory whether its hosts keep memory from virtual machines; not in clusters that were made before 0.4
  */
 public record ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, List<NonVoter> nonVoters,
-        String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure, Optional<String> domain) {
+        String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure, Optional<String> domain,
+        boolean reservesMemory) {
     /** Stands for the node's name in the dataset. */
     public static final String NODE = "{node}";
     /** Names of the timing profiles. */
@@ -73,17 +75,22 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     /** A cluster to which no node was added, and without access control. */
     public ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, String profile,
             Optional<URI> registryUrl, Optional<String> dataset) {
-        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false, Optional.empty());
+        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false, Optional.empty(), false);
+    }
+
+    /** The same as a new cluster is made. */
+    public ClusterConfig reservingMemory() {
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, domain, true);
     }
 
     /** The same with access control, or without. */
     public ClusterConfig secured(boolean wanted) {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted, domain);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted, domain, reservesMemory);
     }
 
     /** The same with that domain, or without one. Only for a cluster that is being made. */
     public ClusterConfig inDomain(Optional<String> wanted) {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, wanted);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, wanted, reservesMemory);
     }
 
     /** Names of all nodes: the voters, then the others. */
@@ -120,7 +127,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster with these nodes beside its voters. */
     public ClusterConfig with(List<NonVoter> others) {
-        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure, domain);
+        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory);
     }
 
     /**
@@ -139,7 +146,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         byNode.keySet().retainAll(voters);
         List<NonVoter> others = nonVoters.stream().map(node -> node.at(all.byNode().get(node.name()))).toList();
         return new ClusterConfig(
-                name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure, domain);
+                name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory);
     }
 
     /** The ZFS dataset of a node's volumes; empty if it keeps them as directories. */
@@ -215,7 +222,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster in another part of the loopback network, for when its ports are taken at start. */
     public ClusterConfig inNet(Net other) {
-        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure, domain);
+        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure, domain, reservesMemory);
     }
 
     private static void requireEveryAddress(Reach reach, List<String> voters) {

@@ -22,9 +22,10 @@ public final class ConfigFile {
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
     private static final String WATCHDOG = "watchdog";
     private static final String DISK_WARNS_AT = "diskWarnsAt";
+    private static final String RESERVE_MEMORY = "reserveMemory";
     private static final List<String> CLUSTER_FIELDS = List.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
-            "secure", "domain");
+            "secure", "domain", RESERVE_MEMORY);
 
     private ConfigFile() {
     }
@@ -135,7 +136,7 @@ public final class ConfigFile {
                 fields.lacks(NON_VOTERS) ? List.of() : fields.sections(NON_VOTERS).stream().map(ConfigFile::nonVoter).toList(),
                 text(fields, "profile"), Optional.ofNullable(text(fields, "registryUrl")).map(ConfigFile::url),
                 Optional.ofNullable(text(fields, "dataset")), !fields.lacks("secure") && fields.flag("secure", false),
-                Optional.ofNullable(text(fields, "domain")));
+                Optional.ofNullable(text(fields, "domain")), !fields.lacks(RESERVE_MEMORY) && fields.flag(RESERVE_MEMORY, false));
     }
 
     private static Reach reach(YamlSection fields) {
@@ -204,6 +205,9 @@ public final class ConfigFile {
         config.domain().ifPresent(domain -> fields.put("domain", domain));
         if (config.secure()) {
             fields.put("secure", true);
+        }
+        if (config.reservesMemory()) {
+            fields.put(RESERVE_MEMORY, true);
         }
         return fields;
     }

@@ -45,7 +45,8 @@ final class CostNotes {
         for (Question.Choice choice : question.choices()) {
             cost(Form.request(intent, choice.value(), null), overview)
                     .warnings()
-                    .forEach(warning -> facts.add("If you choose node " + choice.value() + ": " + warning));
+                    .forEach(warning ->
+                            facts.add("If you choose node " + choice.value().replace(Form.LIVE, "") + ": " + warning));
         }
         return new Question(question.title(), facts, question.warning(), question.choices(), question.submit());
     }

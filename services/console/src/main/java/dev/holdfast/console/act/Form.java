@@ -27,6 +27,9 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
     /** After this the question is asked again. The decision maker remembers only the newest ids. */
     static final Duration VALID_FOR = Duration.ofMinutes(15);
 
+    /** Follows the node in the choice of a switchover that was offered as a live one. */
+    static final String LIVE = ":live";
+
     private static final Duration LONGEST_SILENCE = Duration.ofDays(7);
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -127,7 +130,10 @@ record Form(Intent intent, String id, String cluster, Instant made, Seen seen, T
         return switch (intent.act()) {
             case START -> new OperatorCommand.RequestStart(name);
             case STOP -> new OperatorCommand.RequestStop(name);
-            case SWITCH_OVER -> new OperatorCommand.Switchover(name, to);
+            case SWITCH_OVER ->
+                to != null && to.endsWith(LIVE)
+                        ? new OperatorCommand.Switchover(name, to.replace(LIVE, ""), false, 0, true)
+                        : new OperatorCommand.Switchover(name, to);
             case CLEAR -> new OperatorCommand.ClearGuest(name);
             case RESUME -> new OperatorCommand.ResumeReplication(name);
             case ACCEPT_LOSS -> new OperatorCommand.AcceptLoss(name);

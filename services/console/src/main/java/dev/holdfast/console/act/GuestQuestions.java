@@ -1,5 +1,6 @@
 package dev.holdfast.console.act;
 
+import dev.holdfast.core.decide.placement.LiveMoves;
 import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
@@ -56,7 +57,10 @@ final class GuestQuestions {
             var answer =
                     DryRun.of(state, new OperatorCommand.Switchover(name, node)).answer();
             if (answer.accepted()) {
-                choices.add(new Question.Choice(node, "To node " + node));
+                choices.add(
+                        LiveMoves.isExpected(state, guest, node)
+                                ? new Question.Choice(node + Form.LIVE, "To node " + node + ", live")
+                                : new Question.Choice(node, "To node " + node));
             } else {
                 refusals.add("Not to node " + node + ": " + answer.answer() + ".");
             }
@@ -64,10 +68,18 @@ final class GuestQuestions {
         if (choices.isEmpty()) {
             return Question.impossible("No node can take " + name + " now", refusals);
         }
-        List<String> facts = new ArrayList<>(List.of(
-                name + " stops on node " + from
-                        + ", its last changes are copied, and it starts on the node that you choose.",
-                "It does not answer meanwhile. No data is lost."));
+        long live = choices.stream()
+                .filter(choice -> choice.value().endsWith(Form.LIVE))
+                .count();
+        List<String> facts = new ArrayList<>();
+        if (live > 0) {
+            facts.add("In a live move, " + name + " keeps running. If that fails, it stays on node " + from + ".");
+        }
+        if (live < choices.size()) {
+            facts.add((live > 0 ? "Otherwise " : "") + name + " stops on node " + from
+                    + ", its last changes are copied, and it starts on the node that you choose.");
+            facts.add("It does not answer meanwhile. No data is lost.");
+        }
         facts.addAll(refusals);
         return new Question(
                 "Switch " + name + " over to another node?", facts, "", choices, "Switch " + name + " over");

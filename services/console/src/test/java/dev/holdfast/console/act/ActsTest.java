@@ -70,6 +70,15 @@ class ActsTest {
     }
 
     @Test
+    void aSwitchoverThatWasOfferedAsLiveIsSentAsOneThatMustBeLive() {
+        desk.submit(ADMIN, desk.form(ADMIN, "/act?do=switch-over&guest=db", "why", "load", "choice", "c:live"));
+
+        assertThat(desk.written.getLast().request())
+                .isEqualTo(new OperatorCommand.Switchover("db", "c", false, 0, true));
+        assertThat(db().move()).as("db is a program").isNull();
+    }
+
+    @Test
     void maintenanceSaysWhichGuestsMoveAndWhichCannot() {
         String link = "/act?do=maintenance-on&node=a";
         assertThat(text(desk.get(ADMIN, link))).contains("Moves to another node: db.");

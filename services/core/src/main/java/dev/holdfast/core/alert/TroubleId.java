@@ -39,14 +39,18 @@ public record TroubleId(Kind kind, String name) {
         /** A network path between two guards is lost. */
         LOST_PATH,
         /** Two guards have only one network path. */
-        ONE_PATH
+        ONE_PATH,
+        /** A node has been in maintenance for a day. */
+        LONG_MAINTENANCE,
+        /** A voter in maintenance has been off for an hour. */
+        LONG_OFF
     }
 
     /** What a person claims who works on it. */
     public Subject subject() {
         return switch (kind) {
             case CLUSTER, LOST_PATH, ONE_PATH -> Subject.CLUSTER;
-            case NODE, GUARD, POOL, DISK, COPIES, FENCING, PROMISES -> Subject.node(name);
+            case NODE, GUARD, POOL, DISK, COPIES, FENCING, PROMISES, LONG_MAINTENANCE, LONG_OFF -> Subject.node(name);
             case GUEST, REPLICATION, BACKUP, READINESS ->
                 name.equals(OTHER_GUESTS) ? Subject.CLUSTER : Subject.guest(name);
         };
@@ -65,6 +69,8 @@ public record TroubleId(Kind kind, String name) {
             case COPIES -> "the copies on node " + name;
             case FENCING -> "the power fencing of node " + name;
             case PROMISES -> "the promises for node " + name;
+            case LONG_MAINTENANCE -> "the maintenance of node " + name;
+            case LONG_OFF -> "the vote of node " + name;
             case LOST_PATH -> "a network path";
             case ONE_PATH -> "the single network path";
             case GUEST -> guest;

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param memoryBytes  64 MiB to 16 TiB
  * @param cpus         1 to 288
- * @param cpu          model of the processor; {@code host}: that of the node
+ * @param cpu          model of the processor; {@code host}: that of the node; see also {@link #AUTO_CPU}
  * @param type         versioned type of the machine, {@code pc-q35-7.2}; {@code null}: the newest that the node which starts
  *                     it knows
  * @param firmware     what boots it
@@ -29,6 +29,9 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
                           List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator,
                           boolean freeze, Os os, boolean tpm, boolean secureBoot, String uuid, String serial)
         implements Buildable<MachineSpec> {
+
+    /** Stands for the best model that all nodes have, until that is chosen. A machine that is declared with it gets {@code host}. */
+    public static final String AUTO_CPU = "auto";
 
     /** What boots a machine. */
     public enum Firmware { BIOS, UEFI }
@@ -59,10 +62,15 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
         checks.refuseIfAny();
     }
 
+    /** Whether its processor is whatever its node has. */
+    public boolean hasNodesCpu() {
+        return cpu.matches("(host|max|auto)(,.*)?");
+    }
+
     public static RecordBuilder<MachineSpec> builder() {
         return RecordBuilder.of(MachineSpec.class)
                 .set(MachineSpec::cpus, 1)
-                .set(MachineSpec::cpu, "host")
+                .set(MachineSpec::cpu, AUTO_CPU)
                 .set(MachineSpec::firmware, Firmware.BIOS)
                 .set(MachineSpec::clock, HardwareClock.UTC)
                 .set(MachineSpec::accelerator, Accelerator.KVM)

@@ -36,7 +36,7 @@ final class PlanFindings {
                     plans.stop().byUps(),
                     "The whole cluster is " + (plans.stop().stage() == ClusterStop.Stage.STOPPED ? "" : "being ")
                             + "STOPPED by " + plans.stop().who(),
-                    "it starts by itself when its hosts have booted, or with 'cluster start'"));
+                    "it starts by itself when " + awaited(state) + ", or with 'cluster start'"));
         }
         if (plans.reboot() != null) {
             findings.add(ofCluster(
@@ -51,6 +51,20 @@ final class PlanFindings {
                         .ifPresent(findings::add));
         state.guests().values().forEach(guest -> ofRules(state, guest).ifPresent(findings::add));
         return findings;
+    }
+
+    private static String awaited(ClusterState state) {
+        String charging = state.nodes().values().stream()
+                .filter(node -> node.isLive() && state.plans().stop().byUps())
+                .filter(node -> state.plans()
+                        .host(node)
+                        .filter(host -> host.facts().charging())
+                        .isPresent())
+                .map(NodeState::name)
+                .collect(Collectors.joining(", "));
+        return charging.isEmpty()
+                ? "its hosts have booted"
+                : "the UPS of " + charging + " has charged, after 15 minutes at the latest";
     }
 
     private static Finding disarmed(ClusterState state, Disarming disarming) {

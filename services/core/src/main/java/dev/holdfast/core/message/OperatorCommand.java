@@ -78,8 +78,13 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      *
      * @param to the node to move to; null lets placement choose
      * @param cold and the limit: see {@code Move}
+     * @param live whether a machine stays unless it can migrate live
      */
-    public record Switchover(String guest, String to, boolean cold, long bytesPerSecond) implements GuestRequest {
+    public record Switchover(String guest, String to, boolean cold, long bytesPerSecond, boolean live) implements GuestRequest {
+        public Switchover(String guest, String to, boolean cold, long bytesPerSecond) {
+            this(guest, to, cold, bytesPerSecond, false);
+        }
+
         public Switchover(String guest, String to) {
             this(guest, to, false, 0);
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.message;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Processor;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.Map;
@@ -11,13 +12,27 @@ import java.util.Map;
  * @param at the node's witness clock at the check
  * @param memoryBytes what machines can have on the node in all, those that run there included
  * @param lacks for each such guest what the node lacks apart from memory, as the end of a sentence that begins with the node
+ * @param processor and the restarts: see {@code NodeReadiness}
  */
 public record ReadinessReport(
-        String node, Incarnation incarnation, Duration at, long memoryBytes, Map<String, String> lacks)
+        String node,
+        Incarnation incarnation,
+        Duration at,
+        long memoryBytes,
+        Map<String, String> lacks,
+        Processor processor,
+        Map<String, String> restarts)
         implements Message {
 
     public ReadinessReport {
         lacks = Sorted.map(lacks);
+        restarts = Sorted.map(restarts);
+    }
+
+    /** One that says nothing of live migrations. */
+    public ReadinessReport(
+            String node, Incarnation incarnation, Duration at, long memoryBytes, Map<String, String> lacks) {
+        this(node, incarnation, at, memoryBytes, lacks, null, Map.of());
     }
 
     @Override

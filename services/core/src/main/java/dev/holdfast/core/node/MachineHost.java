@@ -17,13 +17,16 @@ import java.util.regex.Pattern;
  * @param memoryBytes memory of the node
  * @param bridges its network bridges, by name
  * @param interfaces its network interfaces; empty if they are not known
+ * @param reservedBytes of its memory that machines do not get
  */
-public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<String> bridges, List<HostInterface> interfaces) {
+public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<String> bridges, List<HostInterface> interfaces,
+        long reservedBytes) {
 
     /** A node names no more. If it names so many, it may have others. */
     public static final int MOST_INTERFACES = 64;
 
     private static final int MOST_BRIDGES = 64;
+    private static final long SYSTEM_BYTES = 2L << 30;
     private static final Pattern VERSION = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
 
     /** More than that many bridges are not named. */
@@ -32,13 +35,29 @@ public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<Strin
         interfaces = interfaces.stream().limit(MOST_INTERFACES).toList();
     }
 
+    /** One that keeps no memory back. */
+    public MachineHost(String qemu, boolean kvm, long memoryBytes, List<String> bridges, List<HostInterface> interfaces) {
+        this(qemu, kvm, memoryBytes, bridges, interfaces, 0);
+    }
+
     /** One whose interfaces are not known. */
     public MachineHost(String qemu, boolean kvm, long memoryBytes, List<String> bridges) {
         this(qemu, kvm, memoryBytes, bridges, List.of());
     }
 
     public MachineHost with(List<HostInterface> found) {
-        return new MachineHost(qemu, kvm, memoryBytes, bridges, found);
+        return new MachineHost(qemu, kvm, memoryBytes, bridges, found, reservedBytes);
+    }
+
+    /** What Linux and Holdfast need, QEMU beside its machines, and the smallest cache of ZFS (zfs_arc_min in zfs(4)). */
+    public static long reserveOf(long memoryBytes, boolean hasZfs) {
+        long needed = SYSTEM_BYTES + memoryBytes / 64 + (hasZfs ? memoryBytes / 32 : 0);
+        return Math.min(needed, memoryBytes / 2) >> 20 << 20;
+    }
+
+    /** What its machines may have in all. */
+    public long bytesForMachines() {
+        return memoryBytes - reservedBytes;
     }
 
     /**
@@ -65,6 +84,15 @@ public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<Strin
         if (bridge != null) {
             return Reason.of("no-bridge", "has no bridge %s", bridge);
         }
+        if (reservedBytes > 0 && takenBytes + machine.memoryBytes() > bytesForMachines()) {
+            return Reason.of(
+                    "memory-reserved",
+                    "has %s of memory for machines, and keeps %s for itself; machines take %s, and this one needs %s",
+                    mebibytes(bytesForMachines()),
+                    mebibytes(reservedBytes),
+                    mebibytes(takenBytes),
+                    mebibytes(machine.memoryBytes()));
+        }
         return takenBytes + machine.memoryBytes() <= memoryBytes
                 ? null
                 : Reason.of(
@@ -73,6 +101,10 @@ public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<Strin
                         mebibytes(memoryBytes),
                         mebibytes(takenBytes),
                         mebibytes(machine.memoryBytes()));
+    }
+
+    public boolean hasOlderQemuThan(MachineHost other) {
+        return qemu != null && other.qemu != null && compare(qemu, other.qemu) < 0;
     }
 
     private static String mebibytes(long bytes) {

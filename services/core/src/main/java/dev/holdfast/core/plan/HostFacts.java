@@ -7,9 +7,16 @@ import java.util.List;
  * What a host has, and what its root allows in host.yaml.
  *
  * @param problem why that file is unusable, or the UPS does not answer; null for none
+ * @param charging whether its UPS has mains power, and too little charge for another outage
  */
 public record HostFacts(
-        Usage capacity, boolean mayPowerOff, boolean mayReboot, List<String> mayRun, UpsStatus ups, String problem)
+        Usage capacity,
+        boolean mayPowerOff,
+        boolean mayReboot,
+        List<String> mayRun,
+        UpsStatus ups,
+        String problem,
+        boolean charging)
         implements Buildable<HostFacts> {
 
     /** Of {@link #mayRun}. */
@@ -20,5 +27,16 @@ public record HostFacts(
 
     public HostFacts {
         mayRun = List.copyOf(mayRun);
+    }
+
+    /** Of a host that waits for no charge. */
+    public HostFacts(
+            Usage capacity,
+            boolean mayPowerOff,
+            boolean mayReboot,
+            List<String> mayRun,
+            UpsStatus ups,
+            String problem) {
+        this(capacity, mayPowerOff, mayReboot, mayRun, ups, problem, false);
     }
 }

@@ -52,7 +52,6 @@ public final class NodeChecks {
 
     private static NodeState older(NodeState node, Duration by) {
         NodeReadiness check = node.readiness();
-        return node.withReadiness(
-                new NodeReadiness(check.incarnation(), check.at().minus(by), check.memoryBytes()));
+        return node.withReadiness(check.checkedAt(check.at().minus(by)));
     }
 }

@@ -179,7 +179,7 @@ final class SupposedPlacement {
 
     /** Placement counts against all memory of the node, the start against what is left of it. */
     private static long missingBytes(NodeState node, boolean isCurrent, Load load) {
-        long forPlacement = node.host() == null ? 0 : load.bytes() - node.host().memoryBytes();
+        long forPlacement = node.host() == null ? 0 : load.bytes() - node.host().bytesForMachines();
         long forStart = isCurrent
                 ? load.bytes()
                         + load.machines() * NodeChecks.QEMU_BYTES

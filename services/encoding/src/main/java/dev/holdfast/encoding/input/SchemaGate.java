@@ -67,7 +67,7 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.FenceRequest
                         || command.request() instanceof OperatorCommand.RequestAction
                         || command.request() instanceof OperatorCommand.Switchover move
-                                && (move.cold() || move.bytesPerSecond() != 0)
+                                && (move.cold() || move.live() || move.bytesPerSecond() != 0)
                         || command.request() instanceof OperatorCommand.PlanRequest
                         || command.request() instanceof OperatorCommand.TestWatchdog
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;

@@ -42,6 +42,7 @@ final class InstalledEndpoint {
                     .toList();
             text = Installed.text(guests) + "guard\t\t\t" + GuardMemory.here(folder.run()) + "\n"
                     + PriorityFacts.here(folder)
+                    + HardwareFacts.here(config, folder, guests)
                     + (config.cluster().secure() ? Installed.keyReaders(guests, NativeCalls.effectiveUser()) : "");
             lookedAt = System.nanoTime();
         }

@@ -16,12 +16,14 @@ import java.util.List;
  * @param poweroff a line for the shell; null if that is not allowed
  * @param reboot likewise
  * @param run the lines that a rolling reboot may run first
+ * @param overcommitMemory whether machines may have what the host itself needs; null if the file does not say
  */
-record HostFile(String ups, String poweroff, String reboot, List<String> run) {
+record HostFile(String ups, String poweroff, String reboot, List<String> run, Boolean overcommitMemory) {
 
-    static final HostFile NONE = new HostFile(null, null, null, List.of());
+    static final HostFile NONE = new HostFile(null, null, null, List.of(), null);
 
     private static final int MOST_BYTES = 16 << 10;
+    private static final String OVERCOMMIT = "overcommitMemory";
 
     /** @throws IllegalArgumentException with the first mistake */
     static HostFile read(Path file) {
@@ -32,9 +34,13 @@ record HostFile(String ups, String poweroff, String reboot, List<String> run) {
         YamlSection top = YamlDocument.parse(
                         text, "docs/maintenance.md", new Problems("").throwing(problem -> mistake(problem.atLine())))
                 .orElseThrow()
-                .only("ups", "poweroff", "reboot", "run");
+                .only("ups", "poweroff", "reboot", "run", OVERCOMMIT);
         HostFile read = new HostFile(
-                top.text("ups", null), command(top, "poweroff"), command(top, "reboot"), top.writtenList("run"));
+                top.text("ups", null),
+                command(top, "poweroff"),
+                command(top, "reboot"),
+                top.writtenList("run"),
+                top.lacks(OVERCOMMIT) ? null : top.flag(OVERCOMMIT, false));
         if (read.ups != null && !read.ups.matches("\\w[\\w.-]*(@\\S+)?")) {
             top.refuse("ups", read.ups, "must be NAME or NAME@HOST, as for upsc");
         }

@@ -5,12 +5,9 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.host.file.AtomicFile;
-import dev.holdfast.host.process.Priority;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,7 +117,6 @@ final class HostOrders {
         };
     }
 
-    /** Nothing here ever ends the command: half an update is worse than a late one. */
     private void begin(Order order, boolean byUps) throws IOException {
         if (Files.exists(begun) && Files.readString(begun).equals(order.id())) {
             end(order, order.endsHost() ? null : "the node was restarted while the command ran; see its logs/host.log");
@@ -130,44 +126,8 @@ final class HostOrders {
         if (order.line() == null) {
             throw new IOException("host.yaml does not allow it");
         }
-        LOG.info("This host runs: {}", order.line());
-        if (!order.endsHost()) {
-            Files.writeString(output, "");
-        }
-        ProcessBuilder command = new ProcessBuilder(words(order));
-        if (byUps) {
-            command.environment().put("HOLDFAST_BY_UPS", "1");
-        }
-        command.redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-        Priority.start(command)
-                .onExit()
-                .thenAccept(ended -> end(
-                        order,
-                        ended.exitValue() == 0
-                                ? null
-                                : "'" + order.line() + "' ended with " + ended.exitValue()
-                                        + "; see its logs/host.log"));
-    }
-
-    /** An update may restart the node's unit, which kills all its descendants. So it runs as a service of its own. */
-    private List<String> words(Order order) throws IOException {
-        String script = "umask 022; " + order.line();
-        if (order.endsHost() || !Files.readString(Path.of("/proc/self/cgroup")).contains("/holdfast@")) {
-            return List.of("/bin/sh", "-c", script);
-        }
-        // Only --wait outlasts an update of systemd, but it needs D-Bus. A single $ is expanded by systemd.
-        String waiting = Files.exists(Path.of("/run/dbus/system_bus_socket")) ? "--wait" : "--service-type=oneshot";
-        return List.of(
-                "systemd-run",
-                waiting,
-                "--collect",
-                "--quiet",
-                "--property=StandardOutput=append:" + output.toAbsolutePath(),
-                "/bin/sh",
-                "-c",
-                script.replace("$", "$$"));
+        HostCommand command = new HostCommand(order.line(), output);
+        (order.endsHost() ? command.endHost(byUps) : command.update()).thenAccept(failure -> end(order, failure));
     }
 
     private void end(Order order, String failure) {

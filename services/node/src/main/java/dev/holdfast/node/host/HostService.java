@@ -12,8 +12,8 @@ import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.recovery.NodeFacts;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -30,11 +30,11 @@ public final class HostService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
     private static final Duration TURN = Duration.ofSeconds(1);
     private static final Duration STOOD_STILL = Duration.ofSeconds(3);
-    private static final int READS_EVERY = 5;
+    private static final int REPEATS_EVERY = 5;
     private static final int MEASURES_EVERY = 60;
 
     private final NodeFacts node;
-    private final Path file;
+    private final HostPower power;
     private final Supplier<Plans> plans;
     private final LongSupplier updates;
     private final RebootCheck rebootCheck;
@@ -45,11 +45,6 @@ public final class HostService implements AutoCloseable {
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
     private final Thread thread;
-    private HostFile allowed = HostFile.NONE;
-    private UpsReading lastReading = UpsReading.NONE;
-    private UpsReading ups = UpsReading.NONE;
-    private String ofUps;
-    private String mistake;
     private Map<String, Usage> usage = Map.of();
     private long measuredAt;
     private HostReport filed;
@@ -62,12 +57,13 @@ public final class HostService implements AutoCloseable {
     public HostService(
             NodeFacts node,
             NodeFolder folder,
+            HostPower power,
             Supplier<Plans> plans,
             LongSupplier updates,
             GuardClient guard,
             TopicWriter<HostReport> topic) {
         this.node = node;
-        this.file = folder.hostYaml();
+        this.power = power;
         this.plans = plans;
         this.updates = updates;
         this.rebootCheck = new RebootCheck(node.node());
@@ -80,8 +76,9 @@ public final class HostService implements AutoCloseable {
     private void run() {
         try {
             // Once the log shows this incarnation, a report counts.
-            while (node.nodes().get().stream()
-                    .noneMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()))) {
+            while (power.newest() == null
+                    || node.nodes().get().stream()
+                            .noneMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()))) {
                 Thread.sleep(TURN);
             }
             for (long turn = 0; ; turn++) {
@@ -99,56 +96,70 @@ public final class HostService implements AutoCloseable {
 
     private void turn(long turn) throws InterruptedException {
         try {
-            if (turn % READS_EVERY == 0) {
-                read();
-            }
-            orders.look(plans.get(), allowed, rebootCheck.passes(node.nodes().get(), updates.getAsLong()));
+            HostPower.Reading read = power.newest();
+            orders.look(
+                    plans.get(), read.allowed(), rebootCheck.passes(node.nodes().get(), updates.getAsLong()));
             if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
+                rank(running.value());
             }
-            report(turn);
+            report(turn, read);
         } catch (ExecutionException | TimeoutException | RuntimeException notNow) {
             LOG.debug("The report on this host is not written yet: {}", notNow.toString());
         }
     }
 
-    /** A file with a mistake allows nothing, but the UPS that it named before is still watched. */
-    private void read() throws InterruptedException {
-        try {
-            allowed = HostFile.read(file);
-            ofUps = allowed.ups();
-            mistake = null;
-        } catch (IllegalArgumentException unusable) {
-            allowed = HostFile.NONE;
-            mistake = unusable.getMessage();
+    private void rank(List<GuestView> running) {
+        Map<String, Integer> priorities = new HashMap<>();
+        Map<String, List<Long>> processes = new HashMap<>();
+        for (GuestView view : running) {
+            node.known()
+                    .apply(view.guest())
+                    .ifPresent(
+                            guest -> priorities.put(view.guest(), guest.spec().priority()));
+            processes.put(
+                    view.guest(),
+                    view.processes().stream().map(each -> (long) each.pid()).toList());
         }
-        UpsReading reading = ofUps == null ? UpsReading.NONE : UpsReading.ask(ofUps);
-        ups = reading.confirmedBy(lastReading);
-        lastReading = reading;
+        OutOfMemoryOrder.apply(priorities, processes::get);
     }
 
-    private void report(long turn) throws ExecutionException, InterruptedException, TimeoutException {
-        HostOrders.Outcome outcome = orders.outcome();
-        String problem = mistake != null ? mistake : ups.problem();
-        HostFacts facts = new HostFacts(
+    private HostFacts facts(HostPower.Reading read, HostOrders.Outcome outcome) {
+        String stayedOn = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
+        String problem = read.mistake() != null ? read.mistake() : read.ups().problem();
+        return new HostFacts(
                 capacity,
-                allowed.poweroff() != null && !outcome.isFailedPowerOff(),
-                allowed.reboot() != null,
-                allowed.run(),
-                ups.status(),
-                outcome.isFailedPowerOff() ? "the host did not go off: " + outcome.failure() : problem);
+                read.allowed().poweroff() != null && !outcome.isFailedPowerOff(),
+                read.allowed().reboot() != null,
+                read.allowed().run(),
+                read.ups().status(),
+                stayedOn != null ? "the host did not go off: " + stayedOn : problem,
+                read.ups().isCharging());
+    }
+
+    private void report(long turn, HostPower.Reading read)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        HostOrders.Outcome outcome = orders.outcome();
         HostReport report = new HostReport(
-                node.node(), node.incarnation(), facts, ups.runtime(), usage, outcome.order(), outcome.failure());
+                node.node(),
+                node.incarnation(),
+                facts(read, outcome),
+                read.ups().runtime(),
+                usage,
+                outcome.order(),
+                outcome.failure());
+        // By what follows a report, the host knows that the log still works.
+        boolean asksLog = orders.awaitsReboot() || read.isLow() && turn % REPEATS_EVERY == 0;
         if (!topic.carries(report)) {
             // The decision maker may learn of a new schema later than this process, and would refuse the report.
-            reportsFrom = turn + READS_EVERY;
+            reportsFrom = turn + REPEATS_EVERY;
         } else if (turn >= reportsFrom
-                && (!report.equals(filed) || orders.awaitsReboot() || turn % MEASURES_EVERY == 0 && !isOnLog())) {
+                && (!report.equals(filed) || asksLog || turn % MEASURES_EVERY == 0 && !isOnLog())) {
             // One that is not acknowledged may still arrive.
             filed = null;
             long updatesBefore = updates.getAsLong();
-            topic.send(node.node(), report).get(READS_EVERY, TimeUnit.SECONDS);
+            topic.send(node.node(), report).get(REPEATS_EVERY, TimeUnit.SECONDS);
             filed = report;
             rebootCheck.acknowledged(updatesBefore);
         }

@@ -13,13 +13,19 @@ import java.util.Optional;
  *
  * @param runtime null unless it runs on battery, and knows for how long
  * @param problem why it does not answer; null if it does
- * @param isForced whether it is low by an order (FSD), not by a measurement
+ * @param isCharging whether it has mains power, and too little charge for another outage
+ * @param measured what it says apart from the order to shut down (FSD); null if there is no such order
  */
-record UpsReading(UpsStatus status, Duration runtime, String problem, boolean isForced) {
+record UpsReading(UpsStatus status, Duration runtime, String problem, boolean isCharging, UpsReading measured) {
 
-    static final UpsReading NONE = new UpsReading(UpsStatus.NONE, null, null, false);
+    static final UpsReading NONE = of(UpsStatus.NONE, null);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(4);
+    private static final int LEAST_CHARGE_PERCENT = 30;
+
+    static UpsReading of(UpsStatus status, String problem) {
+        return new UpsReading(status, null, problem, false, null);
+    }
 
     static UpsReading ask(String ups) throws InterruptedException {
         try {
@@ -33,27 +39,41 @@ record UpsReading(UpsStatus status, Duration runtime, String problem, boolean is
         }
     }
 
-    /** A low battery that is being charged, and a calibration, stop nothing. FSD says that the output is about to be cut. */
+    /** FSD says that the output is about to be cut. */
     static UpsReading parse(String variables) {
         List<String> flags = List.of(value(variables, "ups.status").orElse("").split(" +"));
+        UpsReading measured = measure(flags, variables);
+        return flags.contains("FSD") ? new UpsReading(UpsStatus.LOW, null, null, false, measured) : measured;
+    }
+
+    /** A low battery that is being charged, and a calibration, stop nothing. */
+    private static UpsReading measure(List<String> flags, String variables) {
         boolean isOnBattery = flags.contains("OB") && !flags.contains("CAL");
-        if (flags.contains("FSD") || isOnBattery && flags.contains("LB")) {
-            return new UpsReading(UpsStatus.LOW, null, null, flags.contains("FSD"));
+        if (isOnBattery && flags.contains("LB")) {
+            return of(UpsStatus.LOW, null);
         }
         if (isOnBattery) {
             // Some say 0 when they do not know.
-            return new UpsReading(
-                    UpsStatus.BATTERY,
-                    value(variables, "battery.runtime")
-                            .filter(text -> text.matches("[1-9]\\d{0,8}(\\.\\d*)?"))
-                            .map(text -> Duration.ofSeconds((long) Double.parseDouble(text)))
-                            .orElse(null),
-                    null,
-                    false);
+            return onBattery(number(variables, "battery.runtime")
+                    .filter(seconds -> seconds > 0)
+                    .map(Duration::ofSeconds)
+                    .orElse(null));
         }
-        return Collections.disjoint(flags, List.of("OL", "CAL", "BYPASS"))
-                ? silent("its status is '" + String.join(" ", flags) + "'")
-                : new UpsReading(UpsStatus.ONLINE, null, null, false);
+        if (Collections.disjoint(flags, List.of("OL", "CAL", "BYPASS"))) {
+            return silent("its status is '" + String.join(" ", flags) + "'");
+        }
+        boolean isCharging = flags.contains("LB")
+                || flags.contains("CHRG") && number(variables, "battery.charge").orElse(100L) < LEAST_CHARGE_PERCENT;
+        return new UpsReading(UpsStatus.ONLINE, null, null, isCharging, null);
+    }
+
+    /** Whether it is low by an order, not by a measurement. */
+    boolean isForced() {
+        return measured != null;
+    }
+
+    UpsReading withProblem(String text) {
+        return new UpsReading(status, runtime, text, isCharging, measured);
     }
 
     /**
@@ -61,16 +81,25 @@ record UpsReading(UpsStatus status, Duration runtime, String problem, boolean is
      * many show a short runtime for a moment when they take the load.
      */
     UpsReading confirmedBy(UpsReading before) {
-        if (!status.isOnBattery() || isForced || status == UpsStatus.LOW && before.status == UpsStatus.LOW) {
+        if (!status.isOnBattery() || isForced() || status == UpsStatus.LOW && before.status == UpsStatus.LOW) {
             return this;
         }
-        Duration longer =
-                runtime == null || before.runtime == null ? null : Collections.max(List.of(runtime, before.runtime));
-        return new UpsReading(UpsStatus.BATTERY, longer, null, false);
+        return onBattery(
+                runtime == null || before.runtime == null ? null : Collections.max(List.of(runtime, before.runtime)));
+    }
+
+    private static UpsReading onBattery(Duration runtime) {
+        return new UpsReading(UpsStatus.BATTERY, runtime, null, false, null);
     }
 
     private static UpsReading silent(String why) {
-        return new UpsReading(UpsStatus.SILENT, null, "its UPS does not answer: " + why, false);
+        return of(UpsStatus.SILENT, "its UPS does not answer: " + why);
+    }
+
+    private static Optional<Long> number(String lines, String name) {
+        return value(lines, name)
+                .filter(text -> text.matches("\\d{1,9}(\\.\\d*)?"))
+                .map(text -> (long) Double.parseDouble(text));
     }
 
     private static Optional<String> value(String lines, String name) {

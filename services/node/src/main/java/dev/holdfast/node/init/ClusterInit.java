@@ -52,7 +52,7 @@ public final class ClusterInit {
     public ClusterConfig create(String name, List<String> nodes, String profile, Optional<URI> registryUrl,
             Optional<String> dataset, boolean secure) throws IOException {
         return create(new ClusterConfig(name, Uuid.randomUuid().toString(), FreeNet.first(nodes.size()), nodes, profile,
-                registryUrl, dataset).secured(secure));
+                registryUrl, dataset).secured(secure).reservingMemory());
     }
 
     /** As above, with everything given. */

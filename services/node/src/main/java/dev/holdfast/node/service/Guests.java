@@ -27,6 +27,7 @@ import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.node.host.HostPower;
 import dev.holdfast.node.host.HostService;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.ReadinessWatch;
@@ -55,7 +56,8 @@ record Guests(
         DecisionWatch log,
         AlertOrders alerts,
         FenceService fencing,
-        ReadinessChecks readiness)
+        ReadinessChecks readiness,
+        HostPower power)
         implements Follower.Service {
 
     private static final Duration REPORTS_END_WITHIN = Duration.ofSeconds(1);
@@ -97,7 +99,7 @@ record Guests(
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
-        HostService host = new HostService(node, folder, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE),
+        HostService host = new HostService(node, folder, power, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE),
                 log::updates, guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
         return new Running(service, watch, host, alerts, fencing, reports);
     }

@@ -2,6 +2,7 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.host.lookup.NodeMemory;
+import dev.holdfast.node.host.MemoryReserve;
 import dev.holdfast.node.process.Poller;
 import dev.holdfast.qemu.command.HardwareVirtualization;
 import dev.holdfast.qemu.command.QemuProgram;
@@ -27,8 +28,14 @@ final class HostWatch implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     private final QemuVersion qemu = new QemuVersion();
-    private final Poller<MachineHost> host = new Poller<>("host-watch", EVERY, null, this::look);
+    private final MemoryReserve reserve;
+    private final Poller<MachineHost> host;
     private final InterfaceWatch interfaces = new InterfaceWatch();
+
+    HostWatch(MemoryReserve reserve) {
+        this.reserve = reserve;
+        this.host = new Poller<>("host-watch", EVERY, null, this::look);
+    }
 
     /** What was found last; null before the first look is over. */
     MachineHost newest() {
@@ -43,7 +50,9 @@ final class HostWatch implements AutoCloseable {
 
     private MachineHost look(MachineHost before) throws InterruptedException {
         try {
-            MachineHost found = new MachineHost(qemu(), HardwareVirtualization.isThere(), NodeMemory.now().total(), bridges());
+            long memory = NodeMemory.now().total();
+            MachineHost found =
+                    new MachineHost(qemu(), HardwareVirtualization.isThere(), memory, bridges(), List.of(), reserve.bytesOf(memory));
             if (!found.equals(before)) {
                 LOG.info("for virtual machines: QEMU {}, KVM {}, bridges {}", found.qemu(), found.kvm(), found.bridges());
             }

@@ -37,6 +37,8 @@ import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.agent.Surroundings;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.node.endpoint.GuardQuestions;
+import dev.holdfast.node.host.HostPower;
+import dev.holdfast.node.host.MemoryReserve;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Metrics;
 import dev.holdfast.node.metrics.Tally;
@@ -182,8 +184,14 @@ final class NodeBeans {
 
     @Bean(preDestroy = "close")
     @Singleton
-    HostWatch hostWatch() {
-        return new HostWatch();
+    HostWatch hostWatch(NodeConfig config, NodeFolder folder) {
+        return new HostWatch(new MemoryReserve(config.cluster(), folder));
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    HostPower hostPower(AgentFacts facts, NodeFolder folder, DecisionWatch log) {
+        return new HostPower(facts.node(), folder, facts.bootId(), log);
     }
 
     /** Each is made only where it runs: it opens the volumes of this node. */

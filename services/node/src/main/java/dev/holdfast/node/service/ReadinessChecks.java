@@ -20,6 +20,8 @@ final class ReadinessChecks {
         ReadinessWatch watch = present;
         if (watch != null
                 && (decision.event() instanceof GuestEvent.GuestDeclared
+                        || decision.event() instanceof GuestEvent.StartConfirmed
+                        || decision.event() instanceof GuestEvent.PerformAction
                         || decision.event() instanceof SupervisionEvent.NodePassedOver)) {
             watch.wake();
         }

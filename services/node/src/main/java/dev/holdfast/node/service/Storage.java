@@ -28,6 +28,7 @@ import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.zfs.LockedVolume;
+import dev.holdfast.storage.zfs.RecordSize;
 import dev.holdfast.storage.zfs.ZfsDriver;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import jakarta.inject.Singleton;
@@ -80,6 +81,13 @@ final class Storage implements GuestVolumes {
 
     private static boolean isInForce(SchemaIds schemas, int version) {
         return schemas.areKnown() && schemas.inForce(TopicCatalogue.GUEST_SPECS.subject()).version() >= version;
+    }
+
+    @Override
+    public void expectDisks(String guest) throws IOException {
+        if (dataset.isPresent()) {
+            RecordSize.fitToDisks(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset.get() + "/" + guest + "/live");
+        }
     }
 
     @Override

@@ -27,7 +27,7 @@ class HostFileTest {
     @Test
     void aFileFromWindowsIsRead() throws IOException {
         assertThat(read("\uFEFFUPS: rack@localhost\r\nPowerOff: upsmon -c fsd\r\nrun: apt-get -y upgrade\r\n"))
-                .isEqualTo(new HostFile("rack@localhost", "upsmon -c fsd", null, List.of("apt-get -y upgrade")));
+                .isEqualTo(new HostFile("rack@localhost", "upsmon -c fsd", null, List.of("apt-get -y upgrade"), null));
     }
 
     @ParameterizedTest

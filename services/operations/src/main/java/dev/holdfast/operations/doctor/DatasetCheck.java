@@ -28,7 +28,8 @@ final class DatasetCheck {
                 : Optional.of(Check.note(
                         "dataset",
                         node,
-                        "the volumes are directories on ZFS, so each snapshot reads the changed files",
-                        "for large or busy guests, make a cluster with --dataset POOL/holdfast"));
+                        "the volumes are directories on ZFS, so each snapshot reads the changed files, and can stall a machine",
+                        "set the module option zfs_dmu_offset_next_sync=0; for large or busy guests, "
+                                + "make a cluster with --dataset POOL/holdfast"));
     }
 }

@@ -77,6 +77,8 @@ public final class Examination {
                 .collect(Collectors.toMap(ReachChecks.Reached::node, node -> node.installed().get())), config.reach() instanceof Net));
         reached.forEach(node -> node.installed()
                 .ifPresent(text -> checks.addAll(PriorityChecks.of(node.node(), text, config.reach() instanceof Net))));
+        reached.forEach(node -> node.installed()
+                .ifPresent(text -> checks.addAll(HardwareChecks.of(node.node(), text, config.reach() instanceof Net, Instant.now()))));
         long brokers = reached.stream().filter(ReachChecks.Reached::broker).count();
         if (brokers > 0 && config.reach() instanceof Net) {
             checks.add(links(new LinksClient(new ClusterFolder(data)).answers()));

@@ -49,6 +49,9 @@ public final class InstalledChecks {
                 case "keys" -> checks.add(Check.note("keys", need.guest(),
                         "the guest runs as the node's user and can read the keys of " + String.join(", ", there.keySet()),
                         "give the guest its own account: './holdfast guest set " + need.guest() + " user=NAME'"));
+                case "zone" -> checks.add(Check.of(same ? Verdict.OK : Verdict.WARN, "zone", need.guest(),
+                        "its clock shows local time, which is " + described(there), "the same time zone on all nodes that may run the guest",
+                        "its clock jumps at each start on another node. Run 'timedatectl set-timezone' with the same zone on all of them"));
                 case "path" -> {
                     if (!same) {
                         checks.add(Check.warn("program", need.guest(), need.what() + ": " + described(there),

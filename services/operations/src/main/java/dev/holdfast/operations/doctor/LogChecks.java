@@ -100,6 +100,7 @@ final class LogChecks {
             StartChecks.of(state, guest).ifPresent(checks::add);
             failover(guest, protection.get(guest.name())).ifPresent(checks::add);
         }
+        checks.addAll(MachineChecks.of(state));
         checks.addAll(backups());
         return checks;
     }

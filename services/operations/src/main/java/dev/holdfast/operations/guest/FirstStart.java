@@ -85,13 +85,23 @@ public final class FirstStart {
      * @throws Failure if it does not start; it stays declared, and says how to go on
      */
     public String run(GuestSpec wanted) {
+        return run(wanted, false);
+    }
+
+    /** The same for a copy of a guest that has run: its processor stays as it was written. */
+    public String runCopy(GuestSpec wanted) {
+        return run(wanted, true);
+    }
+
+    private String run(GuestSpec wanted, boolean isCopy) {
         ClusterState state = states().stateOrEmpty();
         requireFound(state, wanted.name(), wanted.storageName());
         Map<String, GuestState> guests = state.guests();
         GuestState known = guests.get(wanted.name());
-        GuestSpec addressed = FixedHardware.of(
+        GuestSpec fixed = FixedHardware.of(
                 context, new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted),
                 known == null ? null : known.spec(), state);
+        GuestSpec addressed = isCopy && wanted.machine() != null ? ProcessorChoice.withCpu(fixed, wanted.machine().cpu()) : fixed;
         declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
         if (wanted.requestedState() != RequestedState.STARTED) {
             return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"

@@ -27,7 +27,7 @@ public final class FixedHardware {
     private FixedHardware() {}
 
     /**
-     * The specification to declare. While the previous release's schemas are in force, nothing is added to it.
+     * The specification to declare. While the previous release's schemas are in force, only its processor is chosen.
      *
      * @param before of the guest whose data it goes on with; null for none
      */
@@ -37,8 +37,10 @@ public final class FixedHardware {
                 .map(NodeState::host)
                 .filter(Objects::nonNull)
                 .toList();
-        GuestSpec fixed = of(spec, before, hosts);
-        return fixed.equals(spec) || context.operator().canDeclare(fixed) ? fixed : spec;
+        GuestSpec withCpu = ProcessorChoice.declared(
+                spec, ProcessorChoice.ofFile(spec, before, state.nodes().values()), state, context::say);
+        GuestSpec fixed = of(withCpu, before, hosts);
+        return fixed.equals(withCpu) || context.operator().canDeclare(fixed) ? fixed : withCpu;
     }
 
     static GuestSpec of(GuestSpec spec, GuestSpec before, List<MachineHost> hosts) {

@@ -60,6 +60,10 @@ public record GuestDeclaration(OperationContext context) {
         SpecEdit edit = new SpecEdit(known.spec().with(GuestSpec::requestedState, known.requested()));
         assignments.forEach(edit::set);
         GuestSpec changed = SpecText.unmasked(edit.done(), known);
+        if (changed.machine() != null
+                && assignments.stream().anyMatch(assignment -> assignment.startsWith("machine"))) {
+            changed = ProcessorChoice.ofEdit(changed, new StateReader(context.access()).state(), context::say);
+        }
         GuestSpec addressed = new GuestAddresses(context.config().reach(), List.of(known)).addressed(changed);
         return new SpecChange(context, known, addressed).declare();
     }

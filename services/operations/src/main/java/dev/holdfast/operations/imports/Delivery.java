@@ -93,7 +93,7 @@ final class Delivery {
         }
         // What is staged from here on is not what a restore has noted.
         Files.deleteIfExists(record.resolveSibling(guest + ".restore"));
-        Path folder = staged.open();
+        Path folder = parts.stream().anyMatch(DiskPart.class::isInstance) ? staged.openForDisks() : staged.open();
         missing = parts.stream().filter(part -> missing(part, known, folder)).toList();
         requireRoom(folder, missing);
         proof.run();

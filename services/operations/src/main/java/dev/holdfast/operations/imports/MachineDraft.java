@@ -121,6 +121,9 @@ final class MachineDraft {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("memory", ByteSizeText.of(machine.memoryBytes));
         fields.put("cpus", machine.cpus);
+        if (machine.cpu != null) {
+            fields.put("cpu", machine.cpu);
+        }
         fields.put("firmware", machine.firmware.name().toLowerCase(Locale.ROOT));
         identity(fields, windows);
         List<Map<String, Object>> disks = new ArrayList<>();

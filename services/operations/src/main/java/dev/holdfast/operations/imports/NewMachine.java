@@ -11,6 +11,7 @@ import dev.holdfast.operations.imports.format.DiskFiles;
 import dev.holdfast.operations.imports.format.DiskImage;
 import dev.holdfast.operations.imports.format.ForeignMachine;
 import dev.holdfast.operations.imports.format.ImageFormat;
+import dev.holdfast.qemu.command.UefiFiles;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;
@@ -105,6 +106,11 @@ public record NewMachine(
         if (wishes.bridges().isEmpty()) {
             notes.add(
                     "it has only forwarded ports, and reaches no other computer. To install from the network, give it a bridge");
+        }
+        if (windows && UefiFiles.lacksCurrentCertificates()) {
+            notes.add(
+                    "the OVMF of this host lacks Microsoft's certificates of 2023. If the installer finds nothing to boot, update ovmf "
+                            + "and create the machine again, or set machine.secureBoot=false");
         }
         String summary = "a new machine with %d cpus, %s of memory and a disk of %s"
                 .formatted(cpus, ByteSizeText.of(memoryBytes), ByteSizeText.of(size));

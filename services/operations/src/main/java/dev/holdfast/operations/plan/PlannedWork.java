@@ -13,6 +13,8 @@ import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;
+import dev.holdfast.view.cost.Cost;
+import dev.holdfast.view.cost.Restarts;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +97,9 @@ public record PlannedWork(OperationContext context) {
         ClusterState before = new StateReader(context.access()).state();
         boolean isUnderWay = before.plans().reboot() != null
                 && Objects.equals(before.plans().reboot().run(), request.run());
+        if (!isUnderWay) {
+            Cost.restartWarnings(Restarts.ofReboot(before)).forEach(sentence -> context.say("warning: " + sentence));
+        }
         Operator.Answer answer = isUnderWay ? new Operator.Answer("", request.target(), true, "") : ask(request);
         ClusterState after = follow(
                 state -> Optional.ofNullable(state.plans().reboot())

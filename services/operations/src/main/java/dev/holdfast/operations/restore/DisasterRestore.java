@@ -23,6 +23,7 @@ public final class DisasterRestore {
     private final String target;
     private final List<String> assignments;
     private final OldCluster old;
+    private long plannedBytes;
 
     /** What one guest will be. */
     public record Plan(Chosen backup, GuestSpec spec, List<String> notes) {}
@@ -101,6 +102,12 @@ public final class DisasterRestore {
                                     .formatted(backup.guest(), String.join(", ", missing))
                             + "run this command again");
         }
+        if (there == null) {
+            site.requireStartable(fitted.spec(), state, plannedBytes);
+            plannedBytes += fitted.spec().machine() == null
+                    ? 0
+                    : fitted.spec().machine().memoryBytes();
+        }
         return new Plan(
                 backup,
                 fitted.spec(),
@@ -137,7 +144,7 @@ public final class DisasterRestore {
             if (site.cluster().guest(name).isEmpty()) {
                 staging.stage(
                         RestoreNote.Purpose.RETURN,
-                        backup.choice().id(),
+                        backup,
                         null,
                         folder -> site.fetcher().fetch(backup, folder));
                 // A restore can take hours.

@@ -96,7 +96,10 @@ public final class InPlace {
                     && !staging.isWaiting();
             if (!isTaken) {
                 staging.stage(
-                        Purpose.REPLACE, id, untied, folder -> site.fetcher().fetch(backup, folder));
+                        Purpose.REPLACE,
+                        backup,
+                        untied,
+                        folder -> site.fetcher().fetch(backup, folder));
                 untied = untied == null ? rulesOf(guest()) : untied;
                 staging.write(new RestoreNote(Purpose.REPLACE, id, true, untied));
                 stop(untied, before.isPresent());

@@ -40,7 +40,7 @@ record LoggedCluster(OperationContext context, StateReader reader, Operator oper
 
     @Override
     public void startFirst(GuestSpec spec) {
-        firstStart.run(spec);
+        firstStart.runCopy(spec);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class RestoreAsNewGuest {
         try (Staging staging = new Staging(site.node(), name)) {
             staging.stage(
                     RestoreNote.Purpose.COPY,
-                    backup.choice().id(),
+                    backup,
                     null,
                     folder -> site.fetcher().fetch(backup, folder));
             if (site.cluster().guest(name).isPresent()) {

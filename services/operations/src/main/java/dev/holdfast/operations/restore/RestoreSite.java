@@ -3,10 +3,20 @@ package dev.holdfast.operations.restore;
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.decide.StorageNames;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestLimit;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
+import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.host.lookup.NodeMemory;
+import dev.holdfast.operations.guest.ProcessorChoice;
 import dev.holdfast.operations.imports.TargetNode;
+import dev.holdfast.qemu.command.Prerequisites;
+import dev.holdfast.qemu.command.ProcessorModels;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -53,6 +63,36 @@ public record RestoreSite(
         }
     }
 
+    /**
+     * Refuses a machine that could not start here, before any of it is fetched.
+     *
+     * @param plannedBytes memory of the machines that are restored before it
+     */
+    void requireStartable(GuestSpec spec, ClusterState state, long plannedBytes) {
+        if (spec.machine() == null) {
+            return;
+        }
+        String refusal =
+                "%s could not start on node %s: %%s. Mend that, change the guest with --set, or restore it on another node"
+                        .formatted(spec.name(), node.name());
+        try {
+            Lookups lookups = Lookups.fresh();
+            Prerequisites.check(spec, MachineSockets.of(node.volumes().resolveSibling("run"), spec.name()), lookups);
+            ProcessorModels.require(spec.machine(), lookups);
+            Prerequisites.memory(
+                    spec.machine().memoryBytes(), Math.max(0, NodeMemory.now().available() - plannedBytes));
+        } catch (IOException | InvalidGuestSpec lack) {
+            throw Failure.failed(refusal.formatted(lack.getMessage()));
+        }
+        MachineHost host = state.node(node.name()).host();
+        Reason lack = host == null
+                ? null
+                : host.lacks(spec.machine(), state.load(node.name()).machineBytes() + plannedBytes);
+        if (lack != null) {
+            throw Failure.failed(refusal.formatted("it " + lack.text()));
+        }
+    }
+
     /** Those notes for a new guest, and what a removed guest of its name has left. */
     List<String> withWhatIsLeft(String guest, List<String> notes) {
         Stream<String> left =
@@ -62,7 +102,8 @@ public record RestoreSite(
 
     /** The specification with what a person has set, as far as it fits this cluster. */
     AdaptedSpec fit(AdaptedSpec spec, List<String> assignments) {
-        return spec.set(assignments)
+        AdaptedSpec changed = spec.set(assignments);
+        return new AdaptedSpec(ProcessorChoice.ofEdit(changed.spec(), cluster.state(), progress), changed.notes())
                 .onNodes(config.nodes(), node.name())
                 .onStorage(node.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
     }

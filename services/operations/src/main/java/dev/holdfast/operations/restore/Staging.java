@@ -65,8 +65,9 @@ final class Staging implements AutoCloseable {
     }
 
     /** Stages a backup unless it waits here already. What an interrupted restore left is deleted: its files may hold anything. */
-    void stage(RestoreNote.Purpose purpose, String backup, RestoreNote.Rules untied, Filler filler)
+    void stage(RestoreNote.Purpose purpose, Chosen chosen, RestoreNote.Rules untied, Filler filler)
             throws BackupException, IOException, InterruptedException {
+        String backup = chosen.choice().id();
         Optional<RestoreNote> before = RestoreNote.read(noteFile);
         if (before.isEmpty() && staged.stage() != StagedVolume.Stage.NOTHING) {
             throw Failure.failed(
@@ -80,13 +81,12 @@ final class Staging implements AutoCloseable {
             write(new RestoreNote(purpose, backup, false, untied));
             staged.discard();
             Files.deleteIfExists(noteFile.resolveSibling(guest + ".sources"));
-            fill(filler);
+            fill(chosen.contents().spec().machine() == null ? staged.open() : staged.openForDisks(), filler);
         }
         write(new RestoreNote(purpose, backup, true, untied));
     }
 
-    private void fill(Filler filler) throws BackupException, IOException, InterruptedException {
-        Path folder = staged.open();
+    private void fill(Path folder, Filler filler) throws BackupException, IOException, InterruptedException {
         try {
             filler.fill(folder);
         } catch (BackupException failed) {

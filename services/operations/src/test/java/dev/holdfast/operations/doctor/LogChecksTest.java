@@ -106,6 +106,18 @@ class LogChecksTest {
         assertThat(ClusterLines.fields("clinic", overview).map().get("headline")).asString().contains("bad (masked)");
     }
 
+    @Test
+    void anOlderClusterIsToldOfAHostWithoutMemoryForItselfAndOfAModelThatIsNotEnforced() {
+        GuestSpec spec = ((GuestSpecReading.Accepted) GuestSpecFile.parse("shop.yaml",
+                "{name: shop, machine: {memory: 15GiB, cpu: Westmere, disks: [{file: a.raw}]}, port: 80, probe: {kind: http}}")).spec();
+        ClusterState state = state(null, Timing.DEFAULT, Map.of("a", having("a", new MachineHost("7.2", true, 16L << 30, List.of()))));
+        state = Fold.apply(state, new GuestEvent.GuestDeclared("shop", spec));
+        state = Fold.apply(state, new GuestEvent.StartGuest("shop", 1, "a", new Incarnation(1, 1), true, spec));
+
+        assertThat(MachineChecks.of(state)).allMatch(Check::isNote).hasSize(2).asString()
+                .contains("machine.cpu=Westmere,enforce=on", "machines have 15 GiB of its 16 GiB", "overcommitMemory: false");
+    }
+
     private static Check machineCheck(MachineHost a, MachineHost b, MachineHost c) {
         GuestSpec spec = ((GuestSpecReading.Accepted) GuestSpecFile.parse("shop.yaml", """
                 name: shop

@@ -137,10 +137,28 @@ class FaithfulImportTest {
                     .containsExactly(MachineSpec.Os.WINDOWS, true, true);
             assertThat(report()).contains("BitLocker", "the keys in its TPM");
         }
-        assertThat(report()).contains("x86-64-v2-AES", "start order", "--disk tpmstate0=FILE", "--disk efidisk0=FILE");
+        assertThat(report()).contains("start order", "--disk tpmstate0=FILE", "--disk efidisk0=FILE");
         assertThat(machine(edited("windows-secure-boot.conf", "7.2", "7.2+pve1"))
                         .type())
                 .isEqualTo("pc-q35-7.2");
+    }
+
+    @Test
+    void theProcessorComesAlongUnlessOnlyItsOldClusterKnowsIt() throws IOException {
+        assertThat(machine("windows-secure-boot.conf").cpu()).isEqualTo("x86-64-v2-AES");
+        assertThat(machine(edited(
+                                "windows-secure-boot.conf",
+                                "x86-64-v2-AES",
+                                "cputype=host,hidden=1,flags=+pcid;+hv-evmcs;-md-clear"))
+                        .cpu())
+                .isEqualTo("host,+pcid,-md-clear");
+        assertThat(report()).contains("hidden=1", "+hv-evmcs");
+        assertThat(machine(edited("windows-secure-boot.conf", "x86-64-v2-AES", "custom-old"))
+                        .cpu())
+                .isEqualTo("auto");
+        assertThat(report()).contains("the processor model custom-old");
+        String named = "<cpu mode='custom'><model>Broadwell</model><feature policy='disable' name='hle'/></cpu><vcpu";
+        assertThat(machine(edited("identity.xml", "<vcpu", named)).cpu()).isEqualTo("Broadwell,-hle");
     }
 
     @Test

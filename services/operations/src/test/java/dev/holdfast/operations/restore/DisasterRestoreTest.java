@@ -2,6 +2,7 @@ package dev.holdfast.operations.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
@@ -9,6 +10,7 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.operations.guest.RemovedGuest;
+import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Guests of a cluster that is gone come back in a new one. */
 class DisasterRestoreTest {
@@ -143,6 +147,26 @@ class DisasterRestoreTest {
                         "newer than this backup",
                         "kept as branches",
                         "move the volume away on c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            memory: 64MiB, network: [{bridge: hf-none}] | has no bridge 'hf-none'
+            memory: 64MiB, type: pc-q35-99.0            | does not know pc-q35-99.0
+            memory: 64MiB, cpu: Westmare                | cannot give Westmare
+            memory: 15TiB                               | the machine needs 15TiB
+            """)
+    void aMachineThatCouldNotStartIsRefusedBeforeAnythingIsFetched(String fields, String lack) {
+        assumeTrue(QemuProgram.find().isPresent(), "infra/ci/prepare installs QEMU");
+        GuestSpec machine = SmallCluster.spec(
+                "{name: vm, port: 80, probe: {kind: http}, machine: {%s, accelerator: emulated, disks: [{file: a.raw}]}}"
+                        .formatted(fields));
+
+        for (boolean check : List.of(true, false)) {
+            assertThatThrownBy(() -> comebacks(true, Map.of("vm", machine)).one("vm", NEWEST, check))
+                    .hasMessageContainingAll("vm could not start on node a", lack, "--set");
+        }
+        assertThat(cluster.fetches).isZero();
     }
 
     @Test

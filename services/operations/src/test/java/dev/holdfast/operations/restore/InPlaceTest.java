@@ -103,7 +103,7 @@ class InPlaceTest {
         try (Staging staging = new Staging(cluster.node, "shop")) {
             staging.stage(
                     RestoreNote.Purpose.REPLACE,
-                    "other",
+                    SmallCluster.backup("other", SmallCluster.shop("")),
                     null,
                     into -> Files.writeString(into.resolve("row"), "other"));
         }

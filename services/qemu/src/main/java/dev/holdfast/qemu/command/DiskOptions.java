@@ -46,10 +46,20 @@ record DiskOptions(MachineSpec machine, String type, Path volume, Set<String> mi
                 case SCSI -> "scsi-" + medium + ",bus=scsi.0";
                 case SATA -> "ide-%s,bus=sata%d.%d".formatted(medium, sata / SATA_PORTS, sata++ % SATA_PORTS);
             };
-            all.addAll(
-                    List.of("-device", "%s,drive=disk%d,bootindex=%d%s".formatted(device, i, i + 1, identity(disk))));
+            all.addAll(device(device, i, disk));
         }
         return all;
+    }
+
+    /** As {@link #arguments} has it. */
+    List<String> scsiDisk(int index, MachineDisk disk) {
+        return Stream.concat(
+                        Stream.of("-drive", drive(index, disk)), device("scsi-hd,bus=scsi.0", index, disk).stream())
+                .toList();
+    }
+
+    private static List<String> device(String device, int index, MachineDisk disk) {
+        return List.of("-device", "%s,drive=disk%d,bootindex=%d%s".formatted(device, index, index + 1, identity(disk)));
     }
 
     /** Proxmox's QEMU takes no locks unless it is told to, and {@link Disks} relies on them. A mirror needs the names. */

@@ -30,6 +30,8 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
                     && started.get(i).bus() != Bus.VIRTIO;
             if (disk.kind() == Kind.CDROM && hasDrive) {
                 changeDisc(RunningDrives.device(i), disk.file()).ifPresent(said::add);
+                new Likeness(drives.sockets())
+                        .changeDisc(drives.started(), i, started.get(i).with(MachineDisk::file, disk.file()));
             } else if (disk.kind() == Kind.CDROM && !started.contains(disk)) {
                 said.add("its drive changes at the next start, as the machine has none on sata or scsi");
             } else if (disk.kind() == Kind.DISK
@@ -102,6 +104,7 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
             human("drive_del " + device);
             throw refused;
         }
+        new Likeness(drives.sockets()).addDisk(drives.started(), index, disk);
         return disk.file() + " is added";
     }
 

@@ -77,7 +77,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         if (account != null && NativeCalls.effectiveUser() == 0) {
             disks.own(machine, firmware, account.user(), account.group());
         }
-        Files.writeString(sockets.likeness(), command.likeness());
+        new Likeness(sockets).write(command.devices());
         return new MachineProgram(arguments, account, List.copyOf(taps.values()), missingDiscs);
     }
 

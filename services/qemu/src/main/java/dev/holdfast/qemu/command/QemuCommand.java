@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The command line of a virtual machine: it follows from the specification and these places alone, so that it is the same
@@ -33,12 +34,10 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         this(guest, machine, here, missingDiscs, BridgeMtus.of(machine), generationId);
     }
 
-    /** Those of QEMU's docs/system/i386/hyperv.rst that every processor with KVM can give. */
-    private static final String ENLIGHTENMENTS = ",hv-relaxed=on,hv-vapic=on,hv-spinlocks=0x1fff,hv-time=on,hv-vpindex=on"
-            + ",hv-runtime=on,hv-synic=on,hv-stimer=on,hv-reset=on,hv-ipi=on";
-
     /** Slots of network cards: Linux names them by these, whatever else is added to the machine. */
     static final int FIRST_CARD_SLOT = 0x12;
+
+    static final Path ANY_VOLUME = Path.of("/volume");
 
     /**
      * What differs from node to node.
@@ -71,7 +70,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                 "-sandbox", "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny",
                 "-machine", here.type() + ",accel=" + (isEmulated() ? "tcg" : "kvm")
                         + (machine.secureBoot() ? ",smm=on" : "") + (isWindows() ? ",hpet=off" : ""),
-                "-cpu", cpu(),
+                "-cpu", ProcessorModels.argument(machine),
                 "-smp", "%d,sockets=1,cores=%<d,threads=1".formatted(machine.cpus()),
                 "-m", memory(),
                 "-rtc", "base=" + (machine.clock() == MachineSpec.HardwareClock.LOCALTIME ? "localtime" : "utc")
@@ -104,12 +103,23 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     /** The machine alone, as a hash. QEMU itself takes a memory into a machine with one device more without a word. */
     String likeness() {
+        return Likeness.hash(devices());
+    }
+
+    List<String> devices() {
+        return devices(guest, machine, here.type(), missingDiscs, mtus, generationId);
+    }
+
+    /** The arguments as they would be on any node. */
+    static List<String> devices(
+            String guest, MachineSpec machine, String type, Set<String> missingDiscs, Map<String, Integer> mtus, String generationId) {
         Map<Integer, String> interfaces = new TreeMap<>();
-        here.taps().keySet().forEach(card -> interfaces.put(card, "tap" + card));
+        IntStream.range(0, machine.network().size()).forEach(card -> interfaces.put(card, "tap" + card));
         Here anywhere = new Here(
-                Path.of("qemu"), here.type(), Path.of("/volume"), "0.0.0.0", new MachineSockets(Path.of("/run")),
-                here.firmware() == null ? null : new UefiFiles(Path.of("/code"), Path.of("/variables")), interfaces);
-        return hash(String.join("\n", new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike()));
+                Path.of("qemu"), type, ANY_VOLUME, "0.0.0.0", new MachineSockets(Path.of("/run")),
+                machine.firmware() == MachineSpec.Firmware.UEFI ? new UefiFiles(Path.of("/code"), Path.of("/variables")) : null,
+                interfaces);
+        return new QemuCommand(guest, machine, anywhere, missingDiscs, mtus, generationId).alike();
     }
 
     /**
@@ -127,11 +137,6 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     private boolean isWindows() {
         return machine.os() == MachineSpec.Os.WINDOWS;
-    }
-
-    /** The owner's own features come last, so they win. Only KVM has enlightenments. */
-    private String cpu() {
-        return isWindows() && !isEmulated() ? machine.cpu().replaceFirst("^[^,]+", "$0" + ENLIGHTENMENTS) : machine.cpu();
     }
 
     private DiskOptions disks() {
@@ -215,7 +220,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
         return value.toString().replace(",", ",,");
     }
 
-    private static String hash(String text) {
+    static String hash(String text) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException everyJavaHasIt) {

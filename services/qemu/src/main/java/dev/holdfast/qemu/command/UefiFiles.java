@@ -5,6 +5,7 @@ import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.lookup.Lack;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +49,17 @@ public record UefiFiles(Path code, Path variables) {
         List<Long> sizes = (secureBoot ? SECURE_PLACES : PLACES).stream()
                 .map(place -> new File(place.getLast()).length()).filter(size -> size > 0).toList();
         return sizes.isEmpty() || sizes.contains(bytes) ? Optional.of(secureBoot ? SECURE_VARIABLES : VARIABLES) : Optional.empty();
+    }
+
+    /** Whether a new machine with Secure Boot would know only Microsoft's certificates of 2011 here. They ended in 2026. */
+    public static boolean lacksCurrentCertificates() {
+        return SECURE_PLACES.stream().map(place -> Path.of(place.getLast())).filter(Files::exists).findFirst().filter(variables -> {
+            try {
+                return !Files.readString(variables, StandardCharsets.ISO_8859_1).contains("UEFI CA 2023");
+            } catch (IOException unreadable) {
+                return false;
+            }
+        }).isPresent();
     }
 
     static void requireInstalled(MachineSpec machine) throws Lack {

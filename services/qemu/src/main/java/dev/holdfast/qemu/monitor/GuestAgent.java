@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -73,6 +74,20 @@ public final class GuestAgent {
     /** Lets them be written again. */
     public void thaw(Duration within) throws IOException {
         within(within, () -> ask("guest-fsfreeze-thaw"));
+    }
+
+    /**
+     * Sets the machine's clock by this host's, if it is behind by no more than a pause explains. A larger difference is meant, or
+     * is this host's mistake.
+     */
+    public void catchUp(Duration paused) throws IOException {
+        within(STATUS_WITHIN, () -> {
+            Instant shown = Instant.EPOCH.plusNanos(ask("guest-get-time").number("return").orElse(0));
+            Duration behind = Duration.between(shown, Instant.now());
+            if (behind.toSeconds() >= 1 && behind.compareTo(paused.plusMinutes(1)) <= 0) {
+                ask("guest-set-time", "{\"time\":" + Duration.between(Instant.EPOCH, Instant.now()).toNanos() + "}");
+            }
+        });
     }
 
     private QemuMessage ask(String command) throws IOException {

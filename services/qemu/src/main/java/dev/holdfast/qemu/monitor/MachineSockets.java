@@ -108,6 +108,11 @@ public record MachineSockets(Path folder) {
         return beside(".likeness");
     }
 
+    /** Holds what that hash is of. Machines that an earlier release started have none. */
+    public Path devices() {
+        return beside(".devices");
+    }
+
     /** Exists once this run must never go on, because its target may. */
     public Path handedOver() {
         return beside(".left");

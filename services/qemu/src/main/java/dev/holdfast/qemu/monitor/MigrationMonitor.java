@@ -4,14 +4,16 @@ import dev.holdfast.core.guest.MachineSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** What QEMU is asked and told in a live migration (qapi/migration.json of QEMU). */
 public record MigrationMonitor(MonitorDialog qemu) {
-    /** QEMU stops the machine once it expects the rest of the memory to take no longer. */
-    private static final int DOWNTIME_MILLIS = 50;
 
+    private static final String ADDRESS_BITS = "phys-bits";
     private static final Duration SETTLES_WITHIN = Duration.ofMinutes(1);
     private static final Set<String> ENDED = Set.of("none", "completed", "failed", "cancelled");
 
@@ -29,9 +31,7 @@ public record MigrationMonitor(MonitorDialog qemu) {
 
     /** What the machine sees of its processor. QEMU leaves out what a host lacks, and migrates all the same. */
     public String processor() throws IOException {
-        String path = MonitorDialog.quoted(
-                qemu.ask("query-cpus-fast", "{}").text("qom-path").orElseThrow());
-        String property = "{\"path\":" + path + ",\"property\":\"%s\"}";
+        String property = "{\"path\":" + processorPath() + ",\"property\":\"%s\"}";
         return qemu.ask("qom-get", property.formatted("vendor")).text("return").orElse("")
                 + qemu.ask("qom-get", property.formatted("feature-words")).items().stream()
                         .filter(word -> word.number("features").orElse(0) != 0)
@@ -43,12 +43,43 @@ public record MigrationMonitor(MonitorDialog qemu) {
                         .toList();
     }
 
-    /** Sends the memory to whoever listens there. A machine that writes faster is slowed, by up to 90 %. */
+    /** Its switches and the width of its addresses, on one line. {@link #processor} lacks those that are kept in MSRs. */
+    public String processorProperties() throws IOException {
+        String path = processorPath();
+        List<String> properties = new ArrayList<>();
+        for (QemuMessage property :
+                qemu.ask("qom-list", "{\"path\":" + path + "}").items()) {
+            String name = property.text("name").orElseThrow();
+            if (property.text("type").orElse("").equals("bool") || name.equals(ADDRESS_BITS)) {
+                QemuMessage value = qemu.ask("qom-get", "{\"path\":%s,\"property\":\"%s\"}".formatted(path, name));
+                properties.add(name + "=" + value.valueAt("/return"));
+            }
+        }
+        return String.join(" ", properties);
+    }
+
+    /** Whether it loses nothing with a target of those {@link #processorProperties}. A newer QEMU may know other names. */
+    public boolean keepsProcessorWith(String properties) throws IOException {
+        Set<String> there = Set.copyOf(List.of(properties.split(" ")));
+        return Stream.of(processorProperties().split(" "))
+                .allMatch(own -> own.startsWith(ADDRESS_BITS + "=")
+                        ? there.contains(own)
+                        : own.endsWith("=false") || !there.contains(own.replace("=true", "=false")));
+    }
+
+    private String processorPath() throws IOException {
+        return MonitorDialog.quoted(
+                qemu.ask("query-cpus-fast", "{}").text("qom-path").orElseThrow());
+    }
+
+    /** Sends the memory to whoever listens there. A machine that writes faster is slowed, by up to 99 %. */
     public void begin(Path socket, long bytesPerSecond) throws IOException {
         qemu.ask("migrate-set-capabilities", "{\"capabilities\":[{\"capability\":\"auto-converge\",\"state\":true}]}");
         String parameters = """
-                {"max-bandwidth":%d,"downtime-limit":%d,"cpu-throttle-increment":20,"max-cpu-throttle":90}""";
-        qemu.ask("migrate-set-parameters", parameters.formatted(Math.min(bytesPerSecond, 1L << 40), DOWNTIME_MILLIS));
+                {"max-bandwidth":%d,"downtime-limit":%d,"cpu-throttle-increment":20,"max-cpu-throttle":99}""";
+        qemu.ask(
+                "migrate-set-parameters",
+                parameters.formatted(Math.min(bytesPerSecond, 1L << 40), MigrationPause.FIRST_MILLIS));
         qemu.ask("migrate", "{\"uri\":" + MonitorDialog.quoted("unix:" + socket) + "}");
     }
 

@@ -69,6 +69,11 @@ public final class Monitor implements Closeable {
         qemu.write("{\"execute\":\"cont\"}");
     }
 
+    /** Wakes a machine that has suspended itself to memory. */
+    public void wake() throws IOException {
+        qemu.write("{\"execute\":\"system_wakeup\"}");
+    }
+
     /** Has the network cards tell the switches where they are now: after a boot on another node nobody else does. */
     public void announce() throws IOException {
         qemu.write("{\"execute\":\"announce-self\",\"arguments\":{\"initial\":50,\"max\":550,\"rounds\":5,\"step\":100}}");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -68,6 +69,21 @@ public final class QemuMessage {
     /** The text at that JSON pointer. */
     public Optional<String> textAt(String pointer) {
         return Optional.ofNullable(tree.at(pointer).textValue());
+    }
+
+    /** The text, number or truth value at that JSON pointer, as text; empty text if there is none. */
+    public String valueAt(String pointer) {
+        return tree.at(pointer).asText();
+    }
+
+    /** Whether there is an empty list at that JSON pointer. */
+    public boolean hasEmptyListAt(String pointer) {
+        return tree.at(pointer).isArray() && tree.at(pointer).isEmpty();
+    }
+
+    /** The names that are true in the object at that JSON pointer. */
+    public List<String> trueAt(String pointer) {
+        return tree.at(pointer).propertyStream().filter(each -> each.getValue().booleanValue()).map(Map.Entry::getKey).sorted().toList();
     }
 
     private static Stream<JsonNode> innermost(JsonNode node) {

@@ -111,6 +111,7 @@ public final class GuestActions {
                 throw new IOException("it was restarted meanwhile");
             }
             if (order.action() == GuestAction.DRIVES) {
+                node.volumes().expectDisks(start.spec().storageName(), order.disks());
                 return new DriveChanges(
                                 qemu,
                                 new RunningDrives(start.spec().machine(), sockets),

@@ -8,6 +8,7 @@ final class Ending {
 
     private volatile String shutdown = "";
     private volatile boolean panicked;
+    private volatile boolean hasFailedInKvm;
 
     void hear(QemuMessage message) {
         switch (message.event().orElse("")) {
@@ -18,6 +19,11 @@ final class Ending {
         }
     }
 
+    /** KVM cannot run it on. QEMU then only pauses it (kvm_cpu_exec in accel/kvm/kvm-all.c). */
+    void failedInKvm() {
+        hasFailedInKvm = true;
+    }
+
     /** Whether its system switched it off in order. One that panics may switch it off, too. */
     boolean isShutdown() {
         return !panicked && shutdown.equals("guest-shutdown");
@@ -26,6 +32,9 @@ final class Ending {
     /** @param exit of QEMU; {@code null} if it is not known */
     String text(Exit exit) {
         String process = exit == null ? "" : " (QEMU: " + exit + ")";
+        if (hasFailedInKvm) {
+            return "KVM stopped it with an internal error; see the guest's log, and 'dmesg' on its host" + process;
+        }
         if (panicked) {
             return "its operating system crashed (kernel panic)" + process;
         }

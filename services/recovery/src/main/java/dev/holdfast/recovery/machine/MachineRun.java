@@ -4,6 +4,7 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
+import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.Monitor;
 import dev.holdfast.qemu.monitor.QemuMessage;
@@ -54,6 +55,8 @@ public final class MachineRun implements StartedProgram, MachineSigns {
     private volatile Monitor monitor;
     private final Ending ending = new Ending();
     private final FullDisk disk;
+    private final GuestClock clock;
+    private boolean isEnding;
     private volatile String asked;
     private volatile boolean announced;
     private volatile boolean writesFail;
@@ -80,6 +83,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         if (!incoming || Files.exists(sockets.arrived())) {
             runs.complete(null);
         }
+        this.clock = new GuestClock(guest, new GuestAgent(sockets));
         this.disk = new FullDisk(guest, () -> tell("the command to resume", Monitor::goOn));
         this.follower = Thread.ofPlatform().name("machine-" + guest).daemon().start(() -> follow(sockets));
     }
@@ -118,6 +122,11 @@ public final class MachineRun implements StartedProgram, MachineSigns {
                     tell("a question", Monitor::askStatus);
                 }
             }
+            case "STOP" -> {
+                clock.stopped();
+                tell("a question", Monitor::askStatus);
+            }
+            case "SUSPEND" -> wake();
             case "RESET" -> reset(message.text("reason").orElse(""));
             case "BLOCK_IO_ERROR" -> {
                 if (message.text("action").orElse("").equals("stop")) {
@@ -128,6 +137,7 @@ public final class MachineRun implements StartedProgram, MachineSigns {
             }
             case "RESUME" -> {
                 disk.goesOn();
+                clock.resumed();
                 runs.complete(null);
             }
             default -> { }
@@ -159,13 +169,32 @@ public final class MachineRun implements StartedProgram, MachineSigns {
         if (status.equals("running")) {
             runs.complete(null);
         } else if (status.equals("shutdown") || status.equals("guest-panicked") || isBeingCut && status.equals("paused")) {
-            beforeEnd.run();
-            pullPlug();
+            endInOrder();
+        } else if (status.equals("internal-error")) {
+            ending.failedInKvm();
+            endInOrder();
         } else if (isBeingCut) {
             pullPlug();
         } else if (status.equals("io-error")) {
             disk.held();
+        } else if (status.equals("suspended")) {
+            wake();
         }
+    }
+
+    /** QEMU says more than once that it stands still. */
+    private void endInOrder() {
+        if (!isEnding) {
+            isEnding = true;
+            beforeEnd.run();
+            pullPlug();
+        }
+    }
+
+    /** Asleep, it would answer no probe and ignore its power button, and its power would be cut. */
+    private void wake() {
+        LOG.warn("{} went to sleep, and is woken. Turn sleep off inside it", guest);
+        tell("the command to wake", Monitor::wake);
     }
 
     private static Duration since(long begun) {

@@ -20,20 +20,24 @@ import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.qemu.monitor.QemuMessage;
 import dev.holdfast.recovery.probe.NodeSigns;
 import dev.holdfast.recovery.probe.PresentProbe;
 import dev.holdfast.recovery.probe.ProbeLoop;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +51,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -127,6 +132,37 @@ class MachineRunTest {
         assertThat(run.end(Duration.ofMinutes(1), this::kill).isGiven()).isTrue();
 
         assertThat(run.ending(null)).startsWith("it shut down cleanly within");
+    }
+
+    @Test
+    @Timeout(300)
+    void afterALongPauseItsAgentSetsItsClock() throws Exception {
+        awaitAnswer();
+        try (MonitorDialog monitor = new MonitorDialog(sockets.people(), BOOTS_WITHIN);
+                SocketChannel serial = SocketChannel.open(UnixDomainSocketAddress.of(sockets.serial()))) {
+            // The agent sets no time without it.
+            serial.write(StandardCharsets.UTF_8.encode("mkdir -p /sbin; ln -s /bin/busybox /sbin/hwclock; echo linked-$?\n"));
+            assertThat(new BufferedReader(Channels.newReader(serial, StandardCharsets.UTF_8)).lines().anyMatch(line -> line.endsWith("linked-0")))
+                    .isTrue();
+            monitor.ask("stop", "{}");
+            Thread.sleep(Duration.ofSeconds(7));
+            monitor.ask("cont", "{}");
+        }
+        assertThat(secondsBehind()).isGreaterThan(5);
+
+        for (int looks = 0; looks < 60 && secondsBehind() > 2; looks++) {
+            Thread.sleep(500);
+        }
+        assertThat(secondsBehind()).isLessThanOrEqualTo(2);
+    }
+
+    private long secondsBehind() throws IOException {
+        try (SocketChannel agent = SocketChannel.open(UnixDomainSocketAddress.of(sockets.agent()))) {
+            Instant asked = Instant.now();
+            agent.write(StandardCharsets.UTF_8.encode("{\"execute\":\"guest-get-time\"}\n"));
+            String answer = new BufferedReader(Channels.newReader(agent, StandardCharsets.UTF_8)).readLine();
+            return asked.getEpochSecond() - new QemuMessage(answer).number("return").orElseThrow() / 1_000_000_000;
+        }
     }
 
     @Test

@@ -164,7 +164,12 @@ final class Arrival implements Runnable {
         }
         channel.say(
                 MigrationChannel.Word.READY,
-                qemu.version() + "\n" + Files.readString(machine.sockets().likeness()) + "\n" + qemu.processor());
+                String.join(
+                        "\n",
+                        Long.toString(qemu.version()),
+                        Files.readString(machine.sockets().likeness()),
+                        qemu.processor(),
+                        qemu.processorProperties()));
         try (SocketChannel memory =
                 SocketChannel.open(UnixDomainSocketAddress.of(machine.sockets().memory()))) {
             channel.receiveMemory(Channels.newOutputStream(memory));

@@ -1,5 +1,6 @@
 package dev.holdfast.replication.mirror;
 
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.migration.DepartureAction;
@@ -14,6 +15,7 @@ import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.qemu.command.Prerequisites;
 import dev.holdfast.qemu.monitor.MigrationMonitor;
+import dev.holdfast.qemu.monitor.MigrationPause;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QemuMessage;
 import dev.holdfast.replication.transfer.Tunnel;
@@ -46,6 +48,7 @@ final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     private static final Duration LOOK = Duration.ofMillis(20);
     private static final Duration RESUME_AGAIN = Duration.ofSeconds(1);
+    private static final int BEARABLE_THROTTLE = 80;
     private static final Future<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** Another try would end alike. */
@@ -63,8 +66,10 @@ final class Departure {
     private final LocalMachine machine;
     private final RunSnapshots snapshots;
     private final GuestState guest;
+    private final MigrationPause pause = new MigrationPause();
     private final Thread thread;
     private volatile String givenUp;
+    private volatile long throttle;
     private volatile DepartureState state = new DepartureState.Ordered();
     /** The last action of the state; null if it waits for something else. */
     private Future<?> task;
@@ -102,6 +107,11 @@ final class Departure {
 
     boolean needsMirror() {
         return state.needsMirror() && givenUp == null;
+    }
+
+    /** Whether the machine is slowed so much that its silence says nothing. */
+    boolean holdsMachineBack() {
+        return state instanceof DepartureState.Sending && throttle > BEARABLE_THROTTLE;
     }
 
     void giveUp(String why) {
@@ -187,8 +197,10 @@ final class Departure {
     }
 
     private void requirePossible() throws IOException {
-        if (!machine.hasDevicesOf(guest.spec())
-                || Files.exists(machine.sockets().addedDisks())) {
+        // Without a type, it is the target's QEMU that chooses one. Then only the comparison with the target tells.
+        MachineSpec wanted = guest.spec().machine();
+        boolean isUntyped = wanted != null && wanted.type() == null;
+        if (isUntyped ? machine.hasToGrow(guest.spec()) : !machine.hasDevicesOf(guest)) {
             throw new Impossible("its devices have changed since it was started");
         }
         try {
@@ -222,7 +234,8 @@ final class Departure {
         if (!there.get(1).equals(Files.readString(machine.sockets().likeness()))) {
             throw new Impossible("it would have other devices on " + target().node());
         }
-        if (!there.get(2).equals(qemu.processor())) {
+        // A target of 0.3 names no properties.
+        if (!there.get(2).equals(qemu.processor()) || there.size() > 3 && !qemu.keepsProcessorWith(there.get(3))) {
             throw new Impossible("it would have another processor on " + target().node()
                     + "; set machine.cpu to a model that both have");
         }
@@ -249,6 +262,8 @@ final class Departure {
 
     private void measure() throws IOException {
         QemuMessage progress = qemu.progress();
+        pause.adjust(qemu, progress);
+        throttle = progress.number("cpu-throttle-percentage").orElse(0);
         Duration now = node.clock().get();
         sentBytes = progress.number("transferred").orElse(0);
         node.reports()

@@ -3,9 +3,11 @@ package dev.holdfast.replication.mirror;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
-import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.command.Tpm;
 import dev.holdfast.qemu.command.UefiFiles;
@@ -52,20 +54,10 @@ record LocalMachine(
         return new RunningDrives(start.spec().machine(), sockets).disks();
     }
 
-    /** Whether a start with that specification would give the devices that it has now. */
-    boolean hasDevicesOf(GuestSpec wanted) throws IOException {
-        return wanted.machine() != null
-                && devices(start.spec().machine()).equals(devices(wanted.machine()))
-                && !hasToGrow(wanted);
-    }
-
-    private static MachineSpec devices(MachineSpec machine) {
-        return machine.with(MachineSpec::freeze, false)
-                .with(
-                        MachineSpec::disks,
-                        machine.disks().stream()
-                                .map(disk -> disk.with(MachineDisk::sizeBytes, null))
-                                .toList());
+    /** Whether a start of that guest would give the devices that it has now. */
+    boolean hasDevicesOf(GuestState wanted) throws IOException {
+        return new Likeness(sockets).fits(wanted.spec(), live, wanted.generationId(), Lookups.fresh())
+                && !hasToGrow(wanted.spec());
     }
 
     /** Whether one of its disks is smaller than specified. */
@@ -73,8 +65,7 @@ record LocalMachine(
         for (MachineDisk disk : wanted.machine() == null
                 ? List.<MachineDisk>of()
                 : wanted.machine().disks()) {
-            boolean isOwn = start.spec().machine().disks().stream()
-                    .anyMatch(own -> own.file().equals(disk.file()));
+            boolean isOwn = disks().containsKey(Path.of(disk.file()).normalize().toString());
             if (isOwn && disk.sizeBytes() != null && disk.sizeBytes() > Files.size(live.resolve(disk.file()))) {
                 return true;
             }

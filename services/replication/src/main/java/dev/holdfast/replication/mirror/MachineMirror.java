@@ -96,7 +96,7 @@ final class MachineMirror {
         if (closed) {
             return;
         }
-        if (writesWait()) {
+        if (writesWait() || departure != null && departure.holdsMachineBack()) {
             writePause.begin();
         } else if (disks.isServing() && !isDamaged) {
             writePause.putOff();

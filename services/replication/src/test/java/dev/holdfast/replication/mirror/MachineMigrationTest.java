@@ -12,6 +12,7 @@ import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MigrationMonitor;
+import dev.holdfast.qemu.monitor.MigrationPause;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -65,7 +66,11 @@ class MachineMigrationTest {
                 Thread.sleep(50);
             }
             assertThat(migration.status()).as("it is slowed, and stays").isEqualTo("running");
-            source.ask("migrate-set-parameters", "{\"downtime-limit\":10000}");
+            MigrationPause pause = new MigrationPause();
+            while (migration.status().equals("running")) {
+                pause.adjust(migration, migration.progress());
+                Thread.sleep(50);
+            }
 
             assertThat(migration.awaitEnd()).isEqualTo("postmigrate");
             assertThat(new MigrationMonitor(target).awaitEnd()).isEqualTo("paused");

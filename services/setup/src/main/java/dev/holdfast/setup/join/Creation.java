@@ -55,7 +55,7 @@ public final class Creation {
 
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),
-                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain());
+                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain()).reservingMemory();
         sayPaths();
         install(config);
         start(config, within);

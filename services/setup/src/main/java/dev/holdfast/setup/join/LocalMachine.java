@@ -45,6 +45,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
                 case SAY, DONE, ABORT -> progress.accept(request.get("text"));
                 case CHECK -> {
                     MachineCheck.require(folder, request.get("address"), request.get("dataset"));
+                    MachineCheck.advice(folder, request.get("dataset")).forEach(progress);
                     return Map.of("networks", String.join(",", listenAsGuard(request.get("address")).networks()));
                 }
                 case PROBE_GUARD -> {

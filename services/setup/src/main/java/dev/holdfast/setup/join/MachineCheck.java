@@ -2,6 +2,7 @@ package dev.holdfast.setup.join;
 
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.host.lookup.HardwareWatchdog;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.view.Failure;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -40,6 +43,23 @@ final class MachineCheck {
         if (!findings.isEmpty()) {
             throw Failure.failed(findings);
         }
+    }
+
+    /** What does not keep the node from running, and is easier to mend now than later. */
+    static List<String> advice(ClusterFolder folder, String dataset) throws IOException {
+        return advice(Files.getFileStore(folder.root()).type(), dataset, HardwareWatchdog.find());
+    }
+
+    static List<String> advice(String fileSystem, String dataset, Optional<HardwareWatchdog> watchdog) {
+        List<String> lines = new ArrayList<>();
+        if (dataset.isEmpty() && fileSystem.equals("zfs")) {
+            lines.add("warning: the volumes will be directories on ZFS, where each snapshot can stall a virtual machine for seconds. "
+                    + "That cannot be changed later: better make the cluster with --dataset POOL/holdfast");
+        }
+        watchdog.ifPresent(found -> lines.add(
+                "note: this machine has the watchdog device %s (%s), which resets it if Linux hangs. To use it, add 'watchdog: %1$s' to "
+                        .formatted(found.device(), found.identity()) + "the node's node.yaml, restart the node, and run 'watchdog test'"));
+        return lines;
     }
 
     /** The line that takes a node off this machine and keeps its data. */
@@ -88,7 +108,8 @@ final class MachineCheck {
         }
         String pool = dataset.split("/")[0];
         if (pools.output().strip().lines().noneMatch(pool::equals)) {
-            return Optional.of("there is no ZFS pool " + pool + ". Make it on an empty disk: zpool create " + pool + " /dev/DISK");
+            return Optional.of("there is no ZFS pool " + pool + ". Make it on three or more empty disks, so that one may fail: "
+                    + "zpool create " + pool + " raidz1 /dev/DISK1 /dev/DISK2 /dev/DISK3 (on two disks: mirror)");
         }
         return Command.of("zfs", "list", "-H", "-r", "-o", "name", dataset).withErrors().attempt().output().strip().lines()
                 .filter(name -> name.matches(Pattern.quote(dataset) + "/[^/]+/(live|replica)"))

@@ -37,7 +37,8 @@ public final class MachineFolders {
                     cluster.profile(),
                     cluster.registryUrl(),
                     cluster.dataset());
-            ClusterConfig whole = config.secured(cluster.secure()).inDomain(domain);
+            ClusterConfig whole =
+                    config.secured(cluster.secure()).inDomain(domain).reservingMemory();
             Files.createDirectories(folder.root());
             return new ClusterInit(folder).create(whole);
         } catch (ExistingData | InvalidConfig refused) {

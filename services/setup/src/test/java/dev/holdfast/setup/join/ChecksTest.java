@@ -3,11 +3,13 @@ package dev.holdfast.setup.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.host.lookup.HardwareWatchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ChecksTest {
@@ -47,5 +49,14 @@ class ChecksTest {
 
     private static Member withClock(Duration ahead) {
         return new Member("b", "10.0.0.2", (step, request) -> Map.of("time", Instant.now().plus(ahead).toString()));
+    }
+
+    @Test
+    void directoriesOnZfsAndAWatchdogDeviceAreNamedBeforeTheClusterIsMade() {
+        HardwareWatchdog board = new HardwareWatchdog(Path.of("/dev/watchdog1"), "iTCO_wdt");
+
+        assertThat(MachineCheck.advice("zfs", "tank/holdfast", Optional.empty())).isEmpty();
+        assertThat(MachineCheck.advice("ext4", "", Optional.of(board))).singleElement().asString().contains("'watchdog: /dev/watchdog1'");
+        assertThat(MachineCheck.advice("zfs", "", Optional.empty())).singleElement().asString().contains("--dataset");
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.storage.staging;
 
 import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.zfs.RecordSize;
 import dev.holdfast.storage.zfs.command.Zfs;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.command.ZfsStream;
@@ -55,6 +56,13 @@ final class StagedDataset implements StagedVolume {
             Files.setPosixFilePermissions(mount, OWN);
         }
         return mount;
+    }
+
+    @Override
+    public Path openForDisks() throws IOException {
+        Path folder = open();
+        RecordSize.fitToDisks(zfs, staged);
+        return folder;
     }
 
     /** A property is on the disk with all that was written before it. */

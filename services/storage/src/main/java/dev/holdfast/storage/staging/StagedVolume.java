@@ -39,6 +39,11 @@ public interface StagedVolume {
     /** The folder to write to, made if needed, with whatever an earlier attempt left in it. */
     Path open() throws IOException;
 
+    /** The same for disks of a machine. */
+    default Path openForDisks() throws IOException {
+        return open();
+    }
+
     /** All that was written is whole, and on the disk: the guest may start with it. */
     void complete() throws IOException;
 

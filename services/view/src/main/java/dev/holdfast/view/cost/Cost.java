@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  *
  * @param ends guests that would stop, and not start again until a person helps
  * @param stays guests that should leave their node and cannot; they run on
+ * @param restarts machines that would shut down and boot, although nobody has asked for that
  * @param unprotected guests that the loss of their node would then end, or set far back
  * @param votes what is left of the voters, as a sentence; empty if more than the quorum is, or the act takes no vote
  * @param isRefused whether a guest would end in a way that the act does not mean
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 public record Cost(
         List<Item> ends,
         List<Item> stays,
+        List<Item> restarts,
         List<Item> unprotected,
         boolean losesQuorum,
         String votes,
@@ -28,7 +30,7 @@ public record Cost(
         boolean isRefusedByCluster) {
 
     /** Of an act that costs nothing. */
-    public static final Cost NONE = new Cost(List.of(), List.of(), List.of(), false, "", false, false);
+    public static final Cost NONE = new Cost(List.of(), List.of(), List.of(), List.of(), false, "", false, false);
 
     private static final int GUESTS_NAMED = 20;
     private static final int REASONS_NAMED = 10;
@@ -39,6 +41,7 @@ public record Cost(
     public Cost {
         ends = List.copyOf(ends);
         stays = List.copyOf(stays);
+        restarts = List.copyOf(restarts);
         unprotected = List.copyOf(unprotected);
     }
 
@@ -58,15 +61,22 @@ public record Cost(
         return Stream.of(
                         losses().stream(),
                         sentences(stays, "cannot move now", "cannot move now"),
+                        restartWarnings(restarts).stream(),
                         sentences(unprotected, "is left unprotected", "are left unprotected"),
                         Stream.of(votes).filter(sentence -> !losesQuorum && !sentence.isEmpty()))
                 .flatMap(Function.identity())
                 .toList();
     }
 
+    /** That those machines would restart, a sentence for each reason. */
+    public static List<String> restartWarnings(List<Item> restarts) {
+        return sentences(restarts, "would restart", "would restart").toList();
+    }
+
     /** For {@code -o json}. Its lists name every guest. */
     public Fields fields() {
         return Fields.of("ends", names(ends))
+                .and("restarts", names(restarts))
                 .and("unprotected", names(unprotected))
                 .and("losesQuorum", losesQuorum)
                 .and("warnings", warnings());

@@ -70,11 +70,28 @@ public final class Costs {
         return new Cost(
                 items(ends),
                 items(stays),
+                isRefusedByCluster ? List.of() : restarts(),
                 items(unprotected),
                 losesQuorum,
                 takesVote ? sentence(votes) : "",
                 !plan.meant().containsAll(endings),
                 isRefusedByCluster);
+    }
+
+    private List<Cost.Item> restarts() {
+        if (plan.request() instanceof OperatorCommand.Switchover move) {
+            return move.cold() || move.live() ? List.of() : Restarts.of(before, List.of(move.guest()), move.to());
+        }
+        boolean drains = plan.effect() == Effect.CLOSE
+                || plan.effect() == Effect.TEST
+                || plan.effect() == Effect.STOP && givesGuestsAway();
+        List<String> leaving = before.guests().values().stream()
+                .filter(guest ->
+                        drains && guest.isWanted() && plan.nodes().stream().anyMatch(guest::mayRunOn))
+                .map(GuestState::name)
+                .filter(guest -> !ends.containsKey(guest) && !stays.containsKey(guest))
+                .toList();
+        return Restarts.of(before, leaving, null);
     }
 
     /** The act is refused for a guest on promises too: the next fault ends it. */

@@ -196,6 +196,33 @@ class CostsTest {
                 .isEqualTo("-");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "switchover c, true",
+        "maintenance a, true",
+        "stop a, true",
+        "maintenance c, false",
+        "stop-freeze a, false",
+        "kill a, false"
+    })
+    void aMachineThatCannotMigrateLiveIsNamedBeforeItIsMoved(String act, boolean isNamed) {
+        Cost cost = Costs.of(B_FULL, plan(act));
+
+        assertThat(cost.warnings()
+                        .contains("Guest db would restart: it was started a moment ago, or by an earlier release."))
+                .isEqualTo(isNamed);
+        assertThat(cost.fields().map().get("restarts")).isEqualTo(isNamed ? List.of("db") : List.of());
+    }
+
+    @Test
+    void aRollingRebootNamesItTooButAColdSwitchoverAndAProgramAreNoSurprise() {
+        assertThat(Cost.names(Restarts.ofReboot(B_FULL.state()))).containsExactly("db");
+        assertThat(Costs.of(B_FULL, Plan.of(new OperatorCommand.Switchover("db", "c", true, 0)))
+                        .restarts())
+                .isEmpty();
+        assertThat(Costs.of(WELL, plan("switchover c")).restarts()).isEmpty();
+    }
+
     @Test
     void aSwitchoverThatTakesTheLastRoomOfAnotherGuestNamesIt() {
         CostFacts facts = Situation.well()
@@ -236,7 +263,7 @@ class CostsTest {
                 .mapToObj(number -> new Cost.Item("g" + number, "reason " + number))
                 .toList();
 
-        assertThat(new Cost(many, List.of(), List.of(), false, "", true, false).warnings())
+        assertThat(new Cost(many, List.of(), List.of(), List.of(), false, "", true, false).warnings())
                 .hasSize(11)
                 .last()
                 .asString()

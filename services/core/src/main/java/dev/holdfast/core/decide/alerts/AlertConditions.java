@@ -14,6 +14,7 @@ import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.health.ScrubFindings;
 import dev.holdfast.core.health.SupervisionFindings;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.RoomUse;
 import dev.holdfast.core.state.ClusterState;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 
 /**
  * What is wrong now, by cause. What counts as wrong is {@link ClusterHealth}'s judgement, from the state alone; a node in
- * maintenance is the cause of nothing.
+ * maintenance is the cause of nothing, unless that lasts.
  */
 final class AlertConditions {
 
@@ -56,6 +57,12 @@ final class AlertConditions {
 
     /** A second network that is being set up works by then. */
     private static final Duration CABLED = Duration.ofMinutes(15);
+
+    /** Work on a host is over by then, or the cluster has been without a spare voter for too long. */
+    private static final Duration REPAIRED = Duration.ofHours(1);
+
+    /** A maintenance that lasts so long may have been forgotten. */
+    private static final Duration FORGOTTEN = Duration.ofDays(1);
 
     /** For so long the late copies of a node that is back are part of its trouble. */
     private static final Duration CATCH_UP = Duration.ofMinutes(5);
@@ -170,6 +177,7 @@ final class AlertConditions {
         NodeState node = state.node(finding.subject());
         unwell.add(Subject.node(node.name()));
         if (node.maintenance()) {
+            ofMaintenance(node);
             return;
         }
         if (finding.area() == Finding.Area.GUARD) {
@@ -187,6 +195,16 @@ final class AlertConditions {
             add(new TroubleId(Kind.FENCING, node.name()), finding.says(), node.isLive() ? SET_UP : Duration.ZERO);
         } else if (!node.isLive()) {
             add(new TroubleId(Kind.NODE, node.name()), AlertWords.node(state, node), graceOf(node.liveness()));
+        }
+    }
+
+    private void ofMaintenance(NodeState node) {
+        if (!state.hasRules(RulesVersion.V4)) {
+            return;
+        }
+        add(new TroubleId(Kind.LONG_MAINTENANCE, node.name()), AlertWords.longMaintenance(node), FORGOTTEN);
+        if (!node.isLive() && state.isVoter(node.name())) {
+            add(new TroubleId(Kind.LONG_OFF, node.name()), AlertWords.longOff(state, node), REPAIRED);
         }
     }
 

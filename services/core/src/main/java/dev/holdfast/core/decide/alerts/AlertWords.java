@@ -50,13 +50,27 @@ final class AlertWords {
     }
 
     static String node(ClusterState state, NodeState node) {
-        boolean isLastSpare = state.isVoter(node.name())
-                && state.liveVoters() == Majority.of(state.settings().voters().size());
         // A warning, so that the node's loss is sent too if it follows.
         return OnPromises.of(state, node)
                         .map(promised -> WARNING + "node " + node.name() + " runs on promises: " + promised.cause())
                         .orElseGet(() -> "Node " + node.name() + " " + standing(node))
-                + (isLastSpare ? "; until it is back no other voter may fail" : "");
+                + lastSpare(state, node);
+    }
+
+    static String longOff(ClusterState state, NodeState node) {
+        return "Node " + node.name() + " is in maintenance, and has been off for an hour" + lastSpare(state, node);
+    }
+
+    static String longMaintenance(NodeState node) {
+        return WARNING + "node " + node.name()
+                + " has been in maintenance for a day, and takes no guests; end that with " + "'node maintenance off "
+                + node.name() + "'";
+    }
+
+    private static String lastSpare(ClusterState state, NodeState node) {
+        boolean isLastSpare = state.isVoter(node.name())
+                && state.liveVoters() == Majority.of(state.settings().voters().size());
+        return isLastSpare ? "; until it is back no other voter may fail" : "";
     }
 
     private static String standing(NodeState node) {
@@ -244,6 +258,7 @@ final class AlertWords {
     private static String over(ClusterState state, Trouble trouble) {
         TroubleId id = trouble.id();
         boolean isInMaintenance = id.subject().kind() == Subject.Kind.NODE
+                && id.kind() != TroubleId.Kind.LONG_OFF
                 && state.node(id.name()).maintenance();
         return (isInMaintenance
                         ? "Node " + id.name() + " is in maintenance now"

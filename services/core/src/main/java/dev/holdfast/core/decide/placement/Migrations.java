@@ -38,7 +38,7 @@ public final class Migrations {
      * A run that has said anything of a mirror can have one. One that 0.2 or 0.1 started cannot, whichever rules are in force. A
      * pool that drives its guests away may not take the writes of a live migration.
      */
-    private static boolean canMigrate(ClusterState state, GuestState guest, Runner runner) {
+    static boolean canMigrate(ClusterState state, GuestState guest, Runner runner) {
         return guest.mirror() != null
                 && guest.mirror().epoch() == runner.epoch()
                 && !Pools.drivesAway(state.node(runner.node()))

@@ -42,10 +42,9 @@ public final class ReadinessRules {
             return;
         }
         NodeReadiness before = node.readiness();
-        NodeReadiness now = new NodeReadiness(report.incarnation(), report.at(), report.memoryBytes());
-        if (before == null
-                || !before.incarnation().equals(now.incarnation())
-                || before.memoryBytes() != now.memoryBytes()) {
+        NodeReadiness now = new NodeReadiness(
+                report.incarnation(), report.at(), report.memoryBytes(), report.processor(), report.restarts());
+        if (before == null || !before.checkedAt(now.at()).equals(now)) {
             turn.decide(Rule.OWN_REPORT, new NodeEvent.NodeChecked(node.name(), now));
         } else {
             turn.observe(state -> Observation.checked(state, node.name(), now));

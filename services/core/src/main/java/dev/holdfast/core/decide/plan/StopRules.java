@@ -115,7 +115,7 @@ final class StopRules {
         Predicate<NodeState> isBack = node ->
                 node.isLive() && node.incarnation().boot() > stop.boots().getOrDefault(node.name(), -1L);
         if (PlanRules.isMajority(state, isBack)) {
-            if (state.coldStart() == null && !isGoingOff(state)) {
+            if (state.coldStart() == null && !isGoingOff(state) && UpsRules.allowsStart(state, stop)) {
                 end(
                         turn,
                         Reason.of("hosts-booted", "%s have booted", String.join(", ", PlanRules.nodes(state, isBack))));

@@ -98,7 +98,7 @@ final class UpsRules {
                     stop != null,
                     true,
                     true);
-        } else if (stop != null && stop.byUps() && hasPowerAgain(state)) {
+        } else if (stop != null && stop.byUps() && hasPowerAgain(state) && mayWithdraw(state, stop)) {
             withdraw(turn, stop);
         }
         for (String node : plans.hosts().keySet()) {
@@ -113,6 +113,25 @@ final class UpsRules {
         } else if (stop.stage() != ClusterStop.Stage.STOPPED) {
             StopRules.begin(turn, stop.who(), true, false, false);
         }
+    }
+
+    /** Whatever the charge, guests that have not stopped yet run on, and a person's stop becomes that person's again. */
+    private static boolean mayWithdraw(ClusterState state, ClusterStop stop) {
+        return stop.byPerson() || stop.stage() == ClusterStop.Stage.STOPPING || allowsStart(state, stop);
+    }
+
+    /** Whether a majority could carry its guests through another outage, after a stop that a UPS caused. */
+    static boolean allowsStart(ClusterState state, ClusterStop stop) {
+        return !stop.byUps()
+                || !state.hasRules(RulesVersion.V4)
+                || PlanRules.isMajority(
+                        state,
+                        node -> node.isLive()
+                                && state.plans()
+                                        .host(node)
+                                        .filter(host -> !host.facts().ups().isOnBattery()
+                                                && !host.facts().charging())
+                                        .isPresent());
     }
 
     /** After the hosts were off, the stop ends as any other does. */

@@ -11,6 +11,7 @@ import dev.holdfast.core.decide.placement.ActionRules;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.decide.placement.GuestMaintenance;
+import dev.holdfast.core.decide.placement.LiveMoves;
 import dev.holdfast.core.decide.placement.Migrations;
 import dev.holdfast.core.decide.placement.SeenRule;
 import dev.holdfast.core.decide.placement.SnapshotRules;
@@ -253,12 +254,16 @@ public final class Commands {
                         to));
             }
         }
-        Optional<Reason> notLive = asked.cold() ? Optional.empty() : Migrations.refusal(state, guest, running.runner());
+        boolean isCold = asked.cold() && !asked.live();
+        Optional<Reason> notLive = isCold
+                ? Optional.empty()
+                : Migrations.refusal(state, guest, running.runner())
+                        .or(() -> asked.live() ? LiveMoves.refusal(state, guest, to) : Optional.empty());
         if (notLive.isPresent()) {
             return Answer.no(notLive.get());
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
-                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, asked.cold(), asked.bytesPerSecond(), null, false)));
+                guest.name(), new Move(Move.Purpose.SWITCHOVER, to, isCold, asked.bytesPerSecond(), null, asked.live())));
         return Answer.yes(Reason.of(
                 "move-accepted", "%s moves%s", guest.name(), to == null ? "" : Reason.of("move-target", " to %s", to)));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.alert.AlertMessage;
 import dev.holdfast.core.alert.Attention;
+import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.decide.AlertedCluster;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
@@ -22,7 +23,9 @@ import dev.holdfast.core.message.OperatorCommand.EnableAlerts;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
 import dev.holdfast.core.message.OperatorCommand.PauseReplication;
 import dev.holdfast.core.message.OperatorCommand.SilenceAlerts;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.state.AlertClock;
@@ -291,6 +294,41 @@ class TroublesTest {
         world.passes(3);
 
         assertThat(world.subjects()).containsExactly("Node c is fenced");
+    }
+
+    @Test
+    void aVoterInMaintenanceThatIsOffForAnHourIsTold() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new BeginMaintenance("c"));
+        cluster.crash("c");
+        world.passes(3590);
+        assertThat(world.messages()).isEmpty();
+
+        world.passes(30);
+        assertThat(world.messages())
+                .singleElement()
+                .extracting(AlertMessage::body)
+                .asString()
+                .startsWith(
+                        "Node c is in maintenance, and has been off for an hour; until it is back no other voter may fail.");
+
+        cluster.reboot("c");
+        world.passes(130);
+        assertThat(world.messages().getLast().body()).startsWith("The trouble with the vote of node c is over");
+    }
+
+    @Test
+    void aMaintenanceIsToldAfterADay() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new BeginMaintenance("c"));
+        world.passes(5);
+
+        assertThat(new AlertConditions(cluster.state()).of(new TroubleId(TroubleId.Kind.LONG_MAINTENANCE, "c")))
+                .singleElement()
+                .satisfies(reminder -> {
+                    assertThat(reminder.grace()).isEqualTo(Duration.ofDays(1));
+                    assertThat(reminder.says()).endsWith("'node maintenance off c'");
+                });
     }
 
     @Test

@@ -67,6 +67,21 @@ class MachineHostingTest {
     }
 
     @Test
+    void machinesDoNotGetWhatTheirHostKeepsBack() {
+        has("a", new MachineHost("7.2", true, 16 * GIB, List.of("br0"), List.of(), MachineHost.reserveOf(16 * GIB, false)));
+        has("b", new MachineHost(null, true, 16 * GIB, List.of("br0")));
+        has("c", new MachineHost(null, true, 16 * GIB, List.of("br0")));
+        cluster.declare(machine("one", 8));
+        cluster.orders.carryOutAll();
+
+        cluster.declare(machine("two", 7));
+
+        assertThat(cluster.events(GuestEvent.StartGuest.class)).extracting(GuestEvent.StartGuest::guest).containsExactly("one");
+        assertThat(cluster.last(GuestEvent.GuestWaiting.class).refused()).contains(
+                "a has 14080MiB of memory for machines, and keeps 2304MiB for itself; machines take 8GiB, and this one needs 7GiB");
+    }
+
+    @Test
     void aDrainWithRoomForOneOfTwoMachinesLeavesTheOtherRunning() {
         drainTwoMachines(1);
 

@@ -13,14 +13,17 @@ import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.node.Processor;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -207,6 +210,57 @@ class MirrorRulesTest {
 
         cluster.ask(new OperatorCommand.CancelMove("db"));
         assertThat(findings()).contains("DISARMED").doesNotContain("do NOT pull");
+    }
+
+    @Test
+    void aMoveThatMustBeLiveIsRefusedWhereTheMachineWouldRestart() {
+        cluster.ask(new OperatorCommand.Switchover("db", "b", false, 0, true));
+        assertThat(cluster.last(ClusterEvent.CommandAnswered.class).answer()).contains("schemas register");
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        reports("a", "GenuineIntel", "new", Map.of());
+        reports("b", "GenuineIntel", "old", Map.of());
+        reports("c", "AuthenticAMD", "new", Map.of());
+
+        assertThat(answerToLiveMove("b")).contains("db would restart", "b has another one", "machine.cpu=auto");
+        assertThat(answerToLiveMove("c")).contains("c has a processor of another maker");
+
+        cluster.declare(cluster.db()
+                .spec()
+                .with(GuestSpec::machine, cluster.db().spec().machine().with(MachineSpec::cpu, "Westmere")));
+        reports("a", "GenuineIntel", "new", Map.of("db", "its devices have changed"));
+        assertThat(answerToLiveMove("b")).isEqualTo("db would restart: its devices have changed");
+        assertThat(cluster.db().move()).isNull();
+
+        reports("a", "GenuineIntel", "new", Map.of());
+        assertThat(answerToLiveMove("b")).isEqualTo("db moves to b");
+    }
+
+    @Test
+    void aMoveThatMustBeLiveRestartsNothingWhenThatTurnsOutImpossible() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        answerToLiveMove("c");
+
+        report(cluster.db().migration().target(), Outcome.IMPOSSIBLE);
+
+        assertThat(cluster.db().move()).isNull();
+        assertThat(cluster.db().runners()).containsExactly(first);
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
+    }
+
+    private String answerToLiveMove(String to) {
+        cluster.ask(new OperatorCommand.Switchover("db", to, false, 0, true));
+        return cluster.last(ClusterEvent.CommandAnswered.class).answer();
+    }
+
+    private void reports(String node, String vendor, String features, Map<String, String> restarts) {
+        cluster.report(new ReadinessReport(
+                node,
+                cluster.machine(node).incarnation,
+                Duration.ZERO,
+                8L << 30,
+                Map.of(),
+                new Processor(vendor, features, List.of()),
+                restarts));
     }
 
     @Test

@@ -78,8 +78,59 @@ class PlannedWaitsTest {
         assertThat(cluster.events(GuestEvent.StopGuest.class)).hasSize(stops ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void afterAnOutageGuestsWaitForTheBatteriesToCharge(boolean hostsBoot) {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        allSay(UpsStatus.LOW);
+        cluster.beatsFor(Duration.ofSeconds(15));
+        cluster.orders.carryOutAll();
+        cluster.beatsFor(Duration.ofSeconds(65));
+        for (String node : hostsBoot ? List.of("a", "b", "c") : List.<String>of()) {
+            cluster.reboot(node);
+            cluster.beatsFor(Duration.ofSeconds(5));
+        }
+        assertThat(cluster.state().plans().stop())
+                .as("no host has reported yet")
+                .isNotNull();
+
+        allSay(UpsStatus.ONLINE, true);
+        cluster.beatsFor(Duration.ofSeconds(5));
+        assertThat(ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO))
+                        .findings())
+                .anySatisfy(found -> assertThat(found.advice()).contains("the UPS of a, b, c has charged"));
+
+        allSay(UpsStatus.ONLINE);
+        cluster.beatsFor(Duration.ofSeconds(5));
+        assertThat(cluster.state().plans().stop()).isNull();
+    }
+
+    @Test
+    void whatAPersonHasStoppedDoesNotStartWhenTheBatteriesHaveCharged() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        cluster.ask(new OperatorCommand.StopCluster(false));
+        allSay(UpsStatus.LOW);
+        cluster.beatsFor(Duration.ofSeconds(15));
+        cluster.orders.stopped(cluster.db().runners().getFirst(), "db", true);
+        cluster.beatsFor(Duration.ofSeconds(1));
+        assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.COPYING);
+
+        allSay(UpsStatus.ONLINE, true);
+        cluster.beatsFor(Duration.ofSeconds(65));
+        allSay(UpsStatus.ONLINE);
+        cluster.beatsFor(Duration.ofSeconds(5));
+
+        assertThat(cluster.state().plans().stop())
+                .extracting("byPerson", "byUps")
+                .containsExactly(true, false);
+    }
+
     private void allSay(UpsStatus ups) {
-        HostFacts facts = new HostFacts(new Usage(1000, 1L << 30), false, false, List.of(), ups, null);
+        allSay(ups, false);
+    }
+
+    private void allSay(UpsStatus ups, boolean charging) {
+        HostFacts facts = new HostFacts(new Usage(1000, 1L << 30), false, false, List.of(), ups, null, charging);
         cluster.machines.forEach((name, machine) ->
                 cluster.report(new HostReport(name, machine.incarnation, facts, null, Map.of(), 0, null)));
     }

@@ -6,6 +6,9 @@ import dev.holdfast.view.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A machine from elsewhere, as far as its description has been read. */
 public final class ForeignMachine {
@@ -70,6 +73,8 @@ public final class ForeignMachine {
     public String serial;
     /** As QEMU calls it, with or without a version; null if the source is no QEMU. */
     public String type;
+    /** A model with its features, as QEMU takes it; null if the source names none. */
+    public String cpu;
     public boolean secureBoot;
     /** Null if it has no TPM. */
     public State tpm;
@@ -115,6 +120,20 @@ public final class ForeignMachine {
             cards.add(card);
         } else {
             leaveOut(card.label(), card.describe() + ", whose link is down. To plug it in, add it to 'network' in the guest's file");
+        }
+    }
+
+    /** @param features each as {@code +aes} or {@code -hle} */
+    void keepCpu(String model, List<String> features) {
+        Map<Boolean, List<String>> ofHyperV = features.stream().collect(Collectors.partitioningBy(feature -> feature.startsWith("hv-", 1)));
+        if (!ofHyperV.get(true).isEmpty()) {
+            leaveOut("cpu", String.join(", ", ofHyperV.get(true)) + ". Windows gets the usual enlightenments");
+        }
+        String whole = Stream.concat(Stream.of(model), ofHyperV.get(false).stream()).collect(Collectors.joining(","));
+        if (whole.matches("(?!custom-)[A-Za-z0-9][A-Za-z0-9_.-]{0,62}(,[+-][a-z0-9_.-]{1,40}){0,31}")) {
+            cpu = whole;
+        } else {
+            leaveOut("cpu", "the processor model " + whole + ". It gets the best that all nodes have, unless you set 'cpu'");
         }
     }
 

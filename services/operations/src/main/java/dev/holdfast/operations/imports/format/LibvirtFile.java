@@ -61,9 +61,22 @@ public final class LibvirtFile {
             machine.leaveOut("currentMemory", "memory ballooning. It gets all of its memory");
         }
         machine.cpus = values.cpus("vcpu", domain.attributeOf("vcpu", "current").or(() -> domain.textOf("vcpu")).orElse("1"));
-        domain.textOf("cpu", "model").ifPresent(model ->
-                machine.leaveOut("cpu", "the processor model " + model + ". It gets that of its node, unless you set 'cpu'"));
-        domain.first("cpu").ifPresent(cpu -> leaveOutRest(machine, "cpu", cpu, Set.of("model", "vendor")));
+        domain.first("cpu").ifPresent(this::processor);
+    }
+
+    /** With host-model, libvirt chooses a model anew on each host, as we do once. */
+    private void processor(Xml cpu) {
+        List<String> features = cpu.all("feature").stream()
+                .filter(feature -> !feature.has("policy", "optional"))
+                .map(feature -> (feature.has("policy", "disable") || feature.has("policy", "forbid") ? "-" : "+")
+                        + feature.attribute("name").orElse(""))
+                .toList();
+        if (cpu.has("mode", "host-passthrough") || cpu.has("mode", "maximum")) {
+            machine.keepCpu("host", features);
+        } else if (!cpu.has("mode", "host-model")) {
+            cpu.textOf("model").ifPresent(model -> machine.keepCpu(model, features));
+        }
+        leaveOutRest(machine, "cpu", cpu, Set.of("model", "vendor", "feature"));
     }
 
     private long bytes(Xml memory) {

@@ -22,7 +22,7 @@ public final class ProxmoxFile {
 
     /** Proxmox's own records, and settings that say what holds here anyway. */
     private static final Pattern NO_LOSS = Pattern.compile(
-            "(meta|digest|vmgenid|vmstatestorage|parent): .*|(numa|balloon|protection|template): 0|(onboot|kvm|acpi|tablet): 1|cpu: host|vga: std");
+            "(meta|digest|vmgenid|vmstatestorage|parent): .*|(numa|balloon|protection|template): 0|(onboot|kvm|acpi|tablet): 1|vga: std");
 
     /** What it has and does not come along, by its name without the number. */
     private static final Map<String, String> MEANINGS = Map.ofEntries(
@@ -35,7 +35,6 @@ public final class ProxmoxFile {
             Map.entry("args", "further options for QEMU"),
             Map.entry("hookscript", "a Proxmox hook script"),
             Map.entry("unused", "a disk that is not attached"),
-            Map.entry("cpu", "the processor model. It gets that of its node, unless you set 'cpu'"),
             Map.entry("startup", "the start order"),
             Map.entry("balloon", "memory ballooning"),
             Map.entry("vga", "its graphics card. It gets a standard one"),
@@ -75,6 +74,7 @@ public final class ProxmoxFile {
         settings.take("arch").ifPresent(machine::requirePc);
         requireShutDown();
         size();
+        processor();
         system();
         agent();
         identity();
@@ -103,6 +103,15 @@ public final class ProxmoxFile {
         if (sockets > 1) {
             machine.leaveOut("sockets", "its " + sockets + " sockets. All its cores are in one");
         }
+    }
+
+    private void processor() {
+        Map<String, String> options = settings.takeOptions("cpu", "cputype");
+        List<String> flags = take(options, "flags").map(text -> List.of(text.split(";"))).orElse(List.of());
+        take(options, "cputype")
+                .or(() -> Optional.of("kvm64").filter(_ -> !flags.isEmpty()))
+                .ifPresent(model -> machine.keepCpu(model, flags));
+        leaveOutRest(machine, "cpu", options);
     }
 
     private void system() {
