@@ -135,7 +135,7 @@ final class GuestCreate extends ChangingVerb {
         Draft draft = iso != null
                 ? machine.fromIso(iso)
                 : machine.fromCloudImage(
-                        image, new CloudInit(guest, CloudInit.keysIn(sshKey), address, gateway, nameServer));
+                        image, new CloudInit(guest, CloudInit.keysIn(sshKey), address, gateway, nameServer, false));
         ImportAsGuest adding = new ImportAsGuest(iso != null ? iso : image, machine, draft, progress());
         TargetNode target = TargetNode.find(data(), node);
         Path file = written == null ? Path.of(guest + ".yaml") : written;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -27,10 +28,15 @@ import java.util.stream.Stream;
  * @param address with its prefix length; null for DHCP
  * @param gateway null for none
  * @param nameServer null for the gateway
+ * @param installsAgent whether the first boot installs qemu-guest-agent, which cloud images lack
  */
-public record CloudInit(String guest, List<String> keys, String address, String gateway, String nameServer)
+public record CloudInit(
+        String guest, List<String> keys, String address, String gateway, String nameServer, boolean installsAgent)
         implements Part {
 
+    static final String FILE = "cloud-init.iso";
+    static final String HEADER = "#cloud-config\n";
+    static final String AGENT = "qemu-guest-agent";
     private static final String PROGRAM = "genisoimage";
     private static final Pattern KEY = Pattern.compile("(ssh-|ecdsa-|sk-)\\S+\\s+AAAA[A-Za-z0-9+/=]+(\\s.*)?");
     private static final String IPV4 = "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
@@ -53,6 +59,10 @@ public record CloudInit(String guest, List<String> keys, String address, String 
         }
     }
 
+    CloudInit withAgent() {
+        return new CloudInit(guest, keys, address, gateway, nameServer, true);
+    }
+
     /** No line of the file is quoted: it may be a private key. */
     public static List<String> keysIn(Path file) {
         List<String> keys = TextFile.read(file)
@@ -69,7 +79,7 @@ public record CloudInit(String guest, List<String> keys, String address, String 
 
     @Override
     public String target() {
-        return "cloud-init.iso";
+        return FILE;
     }
 
     @Override
@@ -92,9 +102,7 @@ public record CloudInit(String guest, List<String> keys, String address, String 
             Files.createDirectories(folder);
             json.writeValue(
                     folder.resolve("meta-data").toFile(), Map.of("instance-id", identity(), "local-hostname", guest));
-            Files.writeString(
-                    folder.resolve("user-data"),
-                    "#cloud-config\n" + json.writeValueAsString(Map.of("ssh_authorized_keys", keys)));
+            Files.writeString(folder.resolve("user-data"), HEADER + json.writeValueAsString(userData()));
             if (address != null) {
                 json.writeValue(
                         folder.resolve("network-config").toFile(), Map.of("version", 1, "config", List.of(card())));
@@ -118,6 +126,17 @@ public record CloudInit(String guest, List<String> keys, String address, String 
         } finally {
             FileTree.discard(folder);
         }
+    }
+
+    /** The package's service is started by its device at a boot, but not when it is installed. */
+    private Map<String, Object> userData() {
+        Map<String, Object> data = new TreeMap<>(Map.of("ssh_authorized_keys", keys));
+        if (installsAgent) {
+            data.put("package_update", true);
+            data.put("packages", List.of(AGENT));
+            data.put("runcmd", List.of(List.of("systemctl", "start", AGENT)));
+        }
+        return data;
     }
 
     private Map<String, Object> card() {

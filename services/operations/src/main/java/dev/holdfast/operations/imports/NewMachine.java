@@ -80,14 +80,22 @@ public record NewMachine(
         long size = MachineDraft.checked(image);
         return draft(
                 settings.target(),
-                List.of(DiskPart.of(image, SYSTEM), settings),
+                List.of(DiskPart.of(image, SYSTEM), hasAgent() && isBridged() ? settings.withAgent() : settings),
                 Math.max(diskBytes, Math.ceilDiv(size, 1L << 20) << 20));
+    }
+
+    /** On a bridge without an address, nothing else could tell that it answers. */
+    private boolean hasAgent() {
+        return wishes.agent() || isBridged() && wishes.address() == null;
+    }
+
+    private boolean isBridged() {
+        return !wishes.bridges().isEmpty();
     }
 
     private Draft draft(String disc, List<Part> parts, long size) {
         ForeignMachine plain = new ForeignMachine(wishes.name());
-        // On a bridge without an address, nothing else could tell that it answers.
-        plain.agent = wishes.agent() || !wishes.bridges().isEmpty() && wishes.address() == null;
+        plain.agent = hasAgent();
         plain.cards.add(new ForeignMachine.Card("its network card", null, null, null, null));
         MachineNetworkDraft network = new MachineNetworkDraft(plain, wishes, windows);
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -99,11 +107,14 @@ public record NewMachine(
         fields.put("port", network.port());
         fields.put("probe", network.probe());
         List<String> notes = new ArrayList<>();
-        notes.add(
-                plain.agent
-                        ? "its probe asks qemu-guest-agent: install that in it"
-                        : "its probe asks port " + network.port() + ", which must answer once it is installed");
-        if (wishes.bridges().isEmpty()) {
+        if (parts.stream().anyMatch(part -> part instanceof CloudInit settings && settings.installsAgent())) {
+            notes.add("its first boot installs qemu-guest-agent, so it must reach its package mirror");
+        } else if (plain.agent) {
+            notes.add("its probe asks qemu-guest-agent: install that in it");
+        } else {
+            notes.add("its probe asks port " + network.port() + ", which must answer once it is installed");
+        }
+        if (!isBridged()) {
             notes.add(
                     "it has only forwarded ports, and reaches no other computer. To install from the network, give it a bridge");
         }

@@ -1,11 +1,13 @@
 package dev.holdfast.operations.restore;
 
+import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.guest.FirstStart;
+import dev.holdfast.operations.imports.CloudInitOfCopy;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.request.Operator;
@@ -47,7 +49,7 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
         if (state.guests().containsKey(name) || new FirstStart(context, node).isDeclared(name)) {
             throw Failure.failed("guest " + name + " already exists. Choose another name");
         }
-        stage(original.spec().storageName(), source, name);
+        stage(original.spec().storageName(), source, copy.spec());
         Operator.Answer answer =
                 context.operator().declare(AdaptedSpec.tied(copy.spec(), List.of(node.name()), List.of()));
         if (!answer.accepted()) {
@@ -61,7 +63,8 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
                         .formatted(name, node.name()));
     }
 
-    private void stage(String volume, NamedSnapshot source, String name) {
+    private void stage(String volume, NamedSnapshot source, GuestSpec copy) {
+        String name = copy.name();
         try {
             if (!StagedVolume.isEmpty(node.live(name)) || node.staged(name).stage() == StagedVolume.Stage.WHOLE) {
                 throw Failure.failed(
@@ -75,6 +78,10 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
                     progress.accept(Size.of(bytes) + " copied");
                 }
             });
+            if (CloudInitOfCopy.isNeeded(copy)) {
+                progress.accept(CloudInitOfCopy.renew(node.staged(name).open(), copy));
+            }
+            node.staged(name).complete();
         } catch (IOException failed) {
             throw Failure.failed("snapshot " + source.name() + " cannot be copied: " + Reason.of(failed), failed);
         }

@@ -4,8 +4,10 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.imports.CloudInitOfCopy;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Restores a backup as a new, stopped guest beside its original. */
@@ -41,7 +43,7 @@ public final class RestoreAsNewGuest {
                         .named(name, address),
                 assignments);
         site.requireFree(name, name, state);
-        List<String> notes = site.withWhatIsLeft(name, copy.notes());
+        List<String> notes = new ArrayList<>(site.withWhatIsLeft(name, copy.notes()));
         if (check) {
             return new RestoreResult(
                     RestoreResult.Result.PLANNED,
@@ -53,11 +55,12 @@ public final class RestoreAsNewGuest {
                     notes);
         }
         try (Staging staging = new Staging(site.node(), name)) {
-            staging.stage(
-                    RestoreNote.Purpose.COPY,
-                    backup,
-                    null,
-                    folder -> site.fetcher().fetch(backup, folder));
+            staging.stage(RestoreNote.Purpose.COPY, backup, null, folder -> {
+                site.fetcher().fetch(backup, folder);
+                if (CloudInitOfCopy.isNeeded(copy.spec())) {
+                    notes.add(CloudInitOfCopy.renew(folder, copy.spec()));
+                }
+            });
             if (site.cluster().guest(name).isPresent()) {
                 throw exists();
             }

@@ -56,7 +56,7 @@ class NewMachineTest {
         assumeTrue(SearchPath.here().has("genisoimage"), "infra/ci/prepare installs genisoimage");
         Path key = Files.writeString(
                 folder.resolve("key.pub"), "ssh-ed25519 AAAAC3 \"ann\": desk\r\n", StandardCharsets.UTF_16);
-        CloudInit settings = new CloudInit("erp", CloudInit.keysIn(key), "10.0.0.7/24", "10.0.0.1", null);
+        CloudInit settings = new CloudInit("erp", CloudInit.keysIn(key), "10.0.0.7/24", "10.0.0.1", null, false);
         Path image = Disks.converted(
                 Disks.raw(folder.resolve("disk.raw"), new byte[0]), folder.resolve("cloud.img"), "qcow2");
 
@@ -71,6 +71,22 @@ class NewMachineTest {
                 .isEqualTo("#cloud-config\n{\"ssh_authorized_keys\":[\"ssh-ed25519 AAAAC3 \\\"ann\\\": desk\"]}");
         assertThat(onDisc("network-config"))
                 .contains("10.0.0.7/24", "\"dns_nameservers\":[\"10.0.0.1\"]", MachineProgram.defaultMac("erp", 0));
+    }
+
+    @Test
+    void aCloudImageWhoseProbeAsksTheAgentInstallsIt() throws IOException {
+        Disks.needQemu();
+        assumeTrue(SearchPath.here().has("genisoimage"), "infra/ci/prepare installs genisoimage");
+        Path image = Disks.converted(
+                Disks.raw(folder.resolve("disk.raw"), new byte[0]), folder.resolve("cloud.img"), "qcow2");
+
+        Draft draft = new NewMachine(ON_VLAN, 1L << 30, 1, 1L << 20, false, false, false)
+                .fromCloudImage(image, new CloudInit("erp", List.of("ssh-ed25519 AAAAC3"), null, null, null, false));
+        draft.parts().getLast().bring(folder.resolve("seed.iso"), _ -> {});
+
+        assertThat(machine(draft).agent()).isTrue();
+        assertThat(onDisc("user-data"))
+                .contains("\"packages\":[\"qemu-guest-agent\"]", "[\"systemctl\",\"start\",\"qemu-guest-agent\"]");
     }
 
     private String onDisc(String file) {

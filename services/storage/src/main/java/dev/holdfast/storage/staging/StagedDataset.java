@@ -68,8 +68,10 @@ final class StagedDataset implements StagedVolume {
     /** A property is on the disk with all that was written before it. */
     @Override
     public void complete() throws IOException {
-        FileSystemSync.of(mount);
-        zfs.runOnceFree(List.of("zfs", "unmount", staged));
+        if (isMounted()) {
+            FileSystemSync.of(mount);
+            zfs.runOnceFree(List.of("zfs", "unmount", staged));
+        }
         zfs.run(List.of("zfs", "set", PROPERTY + "=" + WHOLE, staged));
     }
 
@@ -95,7 +97,7 @@ final class StagedDataset implements StagedVolume {
             receive.finish(LIMIT);
         }
         zfs.runOnceFree(List.of("zfs", "destroy", source.replaceFirst("[^@]*", staged)));
-        for (String property : List.of("canmount=noauto", "atime=off", "readonly=off", PROPERTY + "=" + WHOLE)) {
+        for (String property : List.of("canmount=noauto", "atime=off", "readonly=off", "mountpoint=" + mount, PROPERTY + "=" + PARTIAL)) {
             zfs.run(List.of("zfs", "set", property, staged));
         }
     }

@@ -66,7 +66,6 @@ final class StagedFolder implements StagedVolume {
         discard();
         Path target = open();
         DirectoryDriver.copySnapshot(target.getParent().getParent(), guest, snapshot, target, done);
-        complete();
     }
 
     @Override

@@ -48,7 +48,7 @@ public interface StagedVolume {
     void complete() throws IOException;
 
     /**
-     * Makes it a whole copy of another guest's snapshot on this node, which retention must keep meanwhile.
+     * Fills it with another guest's snapshot on this node, which retention must keep meanwhile. The caller completes it.
      *
      * @param done hears how many bytes are written
      */

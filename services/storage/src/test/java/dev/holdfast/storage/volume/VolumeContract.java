@@ -251,6 +251,40 @@ public abstract class VolumeContract {
         assertThat(staged("b", "other").stage()).isEqualTo(StagedVolume.Stage.WHOLE);
     }
 
+    @Test
+    void theCopyOfASnapshotCanBeChangedBeforeItIsWhole() throws Exception {
+        Files.writeString(owner.live().resolve("rows"), "of the original");
+        String snapshot = owner.snapshot(1, 1).id();
+        StagedVolume copy = staged("a", "copy");
+
+        copy.copyFrom(Store.GUEST, snapshot, _ -> {});
+        assertThat(copy.stage()).isEqualTo(StagedVolume.Stage.PARTIAL);
+        Files.writeString(copy.open().resolve("identity"), "its own");
+        copy.complete();
+
+        assertThat(firstVolumeOf("copy").resolve("identity")).hasContent("its own");
+        assertThat(owner.driver.livePath("copy").resolve("rows")).hasContent("of the original");
+        assertThat(owner.live().resolve("identity")).doesNotExist();
+    }
+
+    @Test
+    void theCopyOfASnapshotIsWholeWithoutBeingOpened() throws Exception {
+        Files.writeString(owner.live().resolve("rows"), "of the original");
+        StagedVolume copy = staged("a", "copy");
+
+        copy.copyFrom(Store.GUEST, owner.snapshot(1, 1).id(), _ -> {});
+        copy.complete();
+
+        assertThat(firstVolumeOf("copy").resolve("rows")).hasContent("of the original");
+    }
+
+    private Path firstVolumeOf(String guest) throws IOException {
+        owner.driver.create(guest);
+        assertThat(staged("a", guest).takeOver(owner.driver.livePath(guest))).isTrue();
+        owner.driver.create(guest);
+        return owner.driver.livePath(guest);
+    }
+
     private static Erasure erasure(Store store, Optional<String> user) {
         return new Erasure(
                 store.driver, new VolumeGate(Store.LIFE, store.floors, (guest, within) -> true, guest -> user, Steps.NONE));
