@@ -4,12 +4,15 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -19,39 +22,65 @@ import org.slf4j.LoggerFactory;
 /**
  * Trusts whom the platform would trust, but says whose certificate is not valid now, and what it takes for now: the platform says
  * neither, and it may be the machine's clock that is wrong. Refuses whom the access list refuses.
+ *
+ * <p>A flat battery sets a clock back to before all certificates. The time is then at least that at which this machine's own
+ * certificates were written, so a chain that is not valid yet by the clock is judged at that time.
  */
 final class NamingTrust extends X509ExtendedTrustManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamingTrust.class);
 
-    private final X509ExtendedTrustManager platform;
+    private final X509ExtendedTrustManager byClock;
+    private final X509ExtendedTrustManager byFiles;
+    private final Instant writtenAt;
     private final AccessList list;
     private final boolean betweenPeers;
 
-    private NamingTrust(X509ExtendedTrustManager platform, AccessList list, boolean betweenPeers) {
-        this.platform = platform;
+    /** @param writtenAt when the newest of this machine's files of certificates was written */
+    NamingTrust(KeyStore authorities, Instant writtenAt, AccessList list, boolean betweenPeers) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(authorities);
+        this.byClock = managerOf(factory);
+        this.byFiles = managerAt(writtenAt, authorities);
+        this.writtenAt = writtenAt;
         this.list = list;
         this.betweenPeers = betweenPeers;
     }
 
-    static NamingTrust in(KeyStore authorities, AccessList list, boolean betweenPeers) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(authorities);
+    private static X509ExtendedTrustManager managerAt(Instant time, KeyStore authorities) throws GeneralSecurityException {
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, null);
+        parameters.setDate(Date.from(time));
+        // As by default: the access list revokes.
+        parameters.setRevocationEnabled(false);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(new CertPathTrustManagerParameters(parameters));
+        return managerOf(factory);
+    }
+
+    private static X509ExtendedTrustManager managerOf(TrustManagerFactory factory) throws GeneralSecurityException {
         return Arrays.stream(factory.getTrustManagers())
                 .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(X509ExtendedTrustManager.class::cast)
                 .findFirst()
-                .map(platform -> new NamingTrust(platform, list, betweenPeers))
                 .orElseThrow(() -> new GeneralSecurityException("this JDK verifies no X.509 certificates"));
     }
 
-    private void refuse(X509Certificate[] chain) throws CertificateException {
-        Optional<String> reason = Refusals.of(List.of(chain), list).or(() -> outOfDate(chain, Instant.now()));
+    /** A file's time never overrules a clock that the chain agrees with: the file may be from a clock that was ahead. */
+    static boolean isValidOnlyByFiles(X509Certificate[] chain, Instant now, Instant writtenAt) {
+        return now.isBefore(writtenAt) && outOfDate(chain, now).isPresent() && outOfDate(chain, writtenAt).isEmpty();
+    }
+
+    /** The platform's manager that has the last word on a chain which is not refused here. */
+    private X509ExtendedTrustManager platformFor(X509Certificate[] chain) throws CertificateException {
+        Instant now = Instant.now();
+        boolean isClockBehind = isValidOnlyByFiles(chain, now, writtenAt);
+        Optional<String> reason = Refusals.of(List.of(chain), list).or(() -> outOfDate(chain, isClockBehind ? writtenAt : now));
         if (reason.isPresent()) {
             // Kafka tells neither side more than that the handshake failed.
             LOG.warn("a connection was refused: {}", reason.get());
             throw new CertificateException(reason.get());
         }
+        return isClockBehind ? byFiles : byClock;
     }
 
     static Optional<String> outOfDate(X509Certificate[] chain, Instant now) {
@@ -67,8 +96,7 @@ final class NamingTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
-        refuse(chain);
-        platform.checkClientTrusted(chain, authType, engine);
+        platformFor(chain).checkClientTrusted(chain, authType, engine);
     }
 
     @Override
@@ -78,19 +106,17 @@ final class NamingTrust extends X509ExtendedTrustManager {
         Refusals.of(List.of(chain), list).ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
-        refuse(chain);
-        platform.checkServerTrusted(chain, authType, engine);
+        platformFor(chain).checkServerTrusted(chain, authType, engine);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
-        refuse(chain);
-        platform.checkClientTrusted(chain, authType, socket);
+        platformFor(chain).checkClientTrusted(chain, authType, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
-        refuse(chain);
+        X509ExtendedTrustManager platform = platformFor(chain);
         if (betweenPeers) {
             platform.checkClientTrusted(chain, authType);
         } else {
@@ -100,18 +126,16 @@ final class NamingTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        refuse(chain);
-        platform.checkClientTrusted(chain, authType);
+        platformFor(chain).checkClientTrusted(chain, authType);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        refuse(chain);
-        platform.checkServerTrusted(chain, authType);
+        platformFor(chain).checkServerTrusted(chain, authType);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return platform.getAcceptedIssuers();
+        return byClock.getAcceptedIssuers();
     }
 }

@@ -7,6 +7,7 @@ import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -70,7 +71,12 @@ record TlsContext(
         }
         return SHARED.computeIfAbsent(
                 new Use(files, betweenPeers, String.valueOf(settings.get(CLIENT_AUTH))),
-                _ -> new Reloaded<>(files, () -> read(settings, AccessList.beside(authority), betweenPeers), TlsContext::then));
+                _ -> new Reloaded<>(
+                        files, () -> read(settings, AccessList.beside(authority), newestOf(files), betweenPeers), TlsContext::then));
+    }
+
+    private static Instant newestOf(List<Path> files) {
+        return Instant.ofEpochMilli(files.stream().mapToLong(file -> file.toFile().lastModified()).max().orElseThrow());
     }
 
     /**
@@ -78,13 +84,13 @@ record TlsContext(
      *
      * @throws KafkaException if one of them cannot be used
      */
-    private static TlsContext read(Map<String, ?> settings, Path accessList, boolean betweenPeers) {
+    private static TlsContext read(Map<String, ?> settings, Path accessList, Instant writtenAt, boolean betweenPeers) {
         try (DefaultSslEngineFactory files = new DefaultSslEngineFactory()) {
             files.configure(settings);
             KeyStore own = files.keystore();
             SSLContext context = SSLContext.getInstance((String) settings.get(SslConfigs.SSL_PROTOCOL_CONFIG));
             AccessList list = AccessList.read(accessList);
-            NamingTrust trust = NamingTrust.in(files.truststore(), list, betweenPeers);
+            NamingTrust trust = new NamingTrust(files.truststore(), writtenAt, list, betweenPeers);
             context.init(own == null ? null : keys(own), new TrustManager[] {trust}, null);
             return new TlsContext(context, own, files.truststore(), trust, list, ConcurrentHashMap.newKeySet());
         } catch (GeneralSecurityException | IOException unusable) {

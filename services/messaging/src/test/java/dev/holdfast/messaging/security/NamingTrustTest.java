@@ -37,9 +37,26 @@ class NamingTrustTest {
         assertThat(at("2027-06-01T00:00:00Z")).isEmpty();
     }
 
+    @Test
+    void aClockThatIsBehindCountsAsTheTimeOfTheOwnFiles() throws Exception {
+        assertThat(isValidByFiles("1970", "2027")).isTrue();
+        assertThat(isValidByFiles("1970", "2029")).as("expired before the files were written").isFalse();
+        assertThat(isValidByFiles("1970", "2025")).as("later than all that is known").isFalse();
+        assertThat(isValidByFiles("2029", "2027")).as("expired by the clock").isFalse();
+        assertThat(isValidByFiles("2027", "2037")).as("the clock suffices").isFalse();
+    }
+
+    private static boolean isValidByFiles(String clock, String files) throws CertificateException {
+        return NamingTrust.isValidOnlyByFiles(
+                chain(), Instant.parse(clock + "-06-01T00:00:00Z"), Instant.parse(files + "-06-01T00:00:00Z"));
+    }
+
     private static String at(String now) throws CertificateException {
-        X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(CERTIFICATE.getBytes(StandardCharsets.US_ASCII)));
-        return NamingTrust.outOfDate(new X509Certificate[] {certificate}, Instant.parse(now)).orElse("");
+        return NamingTrust.outOfDate(chain(), Instant.parse(now)).orElse("");
+    }
+
+    private static X509Certificate[] chain() throws CertificateException {
+        return new X509Certificate[] {(X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(CERTIFICATE.getBytes(StandardCharsets.US_ASCII)))};
     }
 }

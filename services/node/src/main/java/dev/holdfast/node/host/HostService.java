@@ -13,9 +13,11 @@ import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.recovery.NodeFacts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,6 +43,7 @@ public final class HostService implements AutoCloseable {
     private final GuardClient guard;
     private final TopicWriter<HostReport> topic;
     private final HostOrders orders;
+    private final EarliestTime earliest;
     private final UsageMeter meter = new UsageMeter();
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
@@ -70,6 +73,7 @@ public final class HostService implements AutoCloseable {
         this.guard = guard;
         this.topic = topic;
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
+        this.earliest = EarliestTime.of(folder.secrets());
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
     }
 
@@ -127,7 +131,10 @@ public final class HostService implements AutoCloseable {
 
     private HostFacts facts(HostPower.Reading read, HostOrders.Outcome outcome) {
         String stayedOn = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
-        String problem = read.mistake() != null ? read.mistake() : read.ups().problem();
+        String problem = Optional.ofNullable(read.mistake())
+                .or(() -> Optional.ofNullable(read.ups().problem()))
+                .or(() -> earliest.problemAt(Instant.now()))
+                .orElse(null);
         return new HostFacts(
                 capacity,
                 read.allowed().poweroff() != null && !outcome.isFailedPowerOff(),
