@@ -5177,7 +5177,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
       x-version: 4
-      x-derived-id: 1243869587
+      x-derived-id: 1703667894
       schema:
         type: record
         name: GuestReportsValue
@@ -5544,6 +5544,14 @@ components:
                       - string
                     doc: 'Why that failed. Null: it did not.'
                     default: null
+                  - name: addresses
+                    type:
+                      type: map
+                      values:
+                        type: array
+                        items: string
+                    doc: The IP addresses that the agent of each machine there names.
+                    default: {}
               - type: record
                 name: VolumeChecked
                 doc: A guest's live volume on this node has failed under its run, or is there and sound although the log says
@@ -11522,7 +11530,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1193085609
+      x-derived-id: 1839644475
       schema:
         type: record
         name: ClusterStateValue
@@ -15518,6 +15526,12 @@ components:
                           - name: silent
                             type: boolean
                             doc: Whether it has failed its probe while the cluster was disarmed.
+                          - name: addresses
+                            type:
+                              type: array
+                              items: string
+                            doc: The IP addresses that its agent named last.
+                            default: []
                     doc: 'What order, load and planned work know of it. Null: nothing.'
                     default: null
                   - name: volumes

@@ -16,6 +16,7 @@ import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
+import java.util.List;
 
 /** What events do to planned work, and to a guest's part in it. */
 public final class PlanFold {
@@ -28,6 +29,10 @@ public final class PlanFold {
     /** Soft state: what a guest uses. */
     public static ClusterState measured(ClusterState state, GuestState guest, Usage usage) {
         return state.withGuest(guest.edited(edit -> edit.plan = edit.plan.with(GuestPlan::usage, usage)));
+    }
+
+    public static ClusterState addressed(ClusterState state, GuestState guest, List<String> addresses) {
+        return state.withGuest(guest.edited(edit -> edit.plan = edit.plan.with(GuestPlan::addresses, addresses)));
     }
 
     static ClusterState apply(ClusterState state, PlanEvent event) {

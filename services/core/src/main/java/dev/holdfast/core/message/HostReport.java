@@ -5,6 +5,7 @@ import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Map;
  * @param runtime how long its battery lasts; null if it is not in use, or that is not known
  * @param order of a rolling reboot, that it has carried out last; 0 for none
  * @param failure why that failed; null if it did not
+ * @param addresses those that the agent of each machine there names
  */
 public record HostReport(
         String node,
@@ -21,11 +23,29 @@ public record HostReport(
         Duration runtime,
         Map<String, Usage> usage,
         long order,
-        String failure)
+        String failure,
+        Map<String, List<String>> addresses)
         implements Message {
 
     public HostReport {
         usage = Sorted.map(usage);
+        addresses = Sorted.map(addresses);
+    }
+
+    /** Without addresses. */
+    public HostReport(
+            String node,
+            Incarnation incarnation,
+            HostFacts facts,
+            Duration runtime,
+            Map<String, Usage> usage,
+            long order,
+            String failure) {
+        this(node, incarnation, facts, runtime, usage, order, failure, Map.of());
+    }
+
+    public HostReport withAddresses(Map<String, List<String>> named) {
+        return new HostReport(node, incarnation, facts, runtime, usage, order, failure, named);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.core.plan;
 import dev.holdfast.core.builder.Buildable;
 import dev.holdfast.core.message.Snapshot;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * What order, load and planned work have to know of a guest. Times are of the cluster's clock.
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param parked it has not run since the whole cluster was stopped
  * @param released it may start once while the cluster is disarmed
  * @param silent it has failed its probe while the cluster was disarmed
+ * @param addresses those that its agent named last (soft state)
  */
 public record GuestPlan(
         Usage usage,
@@ -22,17 +24,25 @@ public record GuestPlan(
         Duration waitsSince,
         boolean parked,
         boolean released,
-        boolean silent)
+        boolean silent,
+        List<String> addresses)
         implements Buildable<GuestPlan> {
 
-    public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false);
+    public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false, List.of());
 
     /** The code of the reason for which a start waits for other guests. */
     public static final String STARTS_AFTER = "starts-after";
 
+    /** Of {@link #addresses}. */
+    public static final int MOST_ADDRESSES = 4;
+
+    public GuestPlan {
+        addresses = List.copyOf(addresses);
+    }
+
     /** After a start on that node. */
     public GuestPlan started(String node) {
-        return new GuestPlan(usage, node.equals(home) ? null : home, restsUntil, null, false, false, false);
+        return new GuestPlan(usage, node.equals(home) ? null : home, restsUntil, null, false, false, false, addresses);
     }
 
     /** Whether a snapshot is as good as the last one of the stopped volume: the stop of the cluster takes one for each target. */

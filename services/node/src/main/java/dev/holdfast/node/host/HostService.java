@@ -6,14 +6,17 @@ import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.node.process.Poller;
 import dev.holdfast.recovery.NodeFacts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ public final class HostService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
     private static final Duration TURN = Duration.ofSeconds(1);
     private static final Duration STOOD_STILL = Duration.ofSeconds(3);
+    private static final Duration ASKS_AGENTS_EVERY = Duration.ofSeconds(30);
     private static final int REPEATS_EVERY = 5;
     private static final int MEASURES_EVERY = 60;
 
@@ -47,6 +51,7 @@ public final class HostService implements AutoCloseable {
     private final UsageMeter meter = new UsageMeter();
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
+    private final Poller<Map<String, List<String>>> addresses;
     private final Thread thread;
     private Map<String, Usage> usage = Map.of();
     private long measuredAt;
@@ -55,6 +60,7 @@ public final class HostService implements AutoCloseable {
 
     /**
      * @param plans as the log shows them by now
+     * @param guests the same
      * @param updates how many updates of the cluster's state were read here; each report causes one
      */
     public HostService(
@@ -62,6 +68,7 @@ public final class HostService implements AutoCloseable {
             NodeFolder folder,
             HostPower power,
             Supplier<Plans> plans,
+            Supplier<Collection<GuestState>> guests,
             LongSupplier updates,
             GuardClient guard,
             TopicWriter<HostReport> topic) {
@@ -74,6 +81,8 @@ public final class HostService implements AutoCloseable {
         this.topic = topic;
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
         this.earliest = EarliestTime.of(folder.secrets());
+        this.addresses =
+                new Poller<>("addresses", ASKS_AGENTS_EVERY, Map.of(), _ -> MachineAddresses.of(guests.get(), node));
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
     }
 
@@ -148,7 +157,7 @@ public final class HostService implements AutoCloseable {
     private void report(long turn, HostPower.Reading read)
             throws ExecutionException, InterruptedException, TimeoutException {
         HostOrders.Outcome outcome = orders.outcome();
-        HostReport report = new HostReport(
+        HostReport plain = new HostReport(
                 node.node(),
                 node.incarnation(),
                 facts(read, outcome),
@@ -156,6 +165,9 @@ public final class HostService implements AutoCloseable {
                 usage,
                 outcome.order(),
                 outcome.failure());
+        // Older schemas have no addresses, and the rest must not wait for newer ones.
+        HostReport whole = plain.withAddresses(addresses.newest());
+        HostReport report = topic.carries(whole) ? whole : plain;
         // By what follows a report, the host knows that the log still works.
         boolean asksLog = orders.awaitsReboot() || read.isLow() && turn % REPEATS_EVERY == 0;
         if (!topic.carries(report)) {
@@ -179,6 +191,7 @@ public final class HostService implements AutoCloseable {
 
     @Override
     public void close() {
+        addresses.close();
         thread.interrupt();
     }
 }

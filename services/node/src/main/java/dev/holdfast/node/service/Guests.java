@@ -100,7 +100,7 @@ record Guests(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
         HostService host = new HostService(node, folder, power, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE),
-                log::updates, guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
+                () -> log.guests().values(), log::updates, guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
         return new Running(service, watch, host, alerts, fencing, reports);
     }
 

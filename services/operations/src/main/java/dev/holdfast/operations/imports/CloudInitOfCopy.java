@@ -44,14 +44,16 @@ public final class CloudInitOfCopy {
             try {
                 Path made = work.resolve(CloudInit.FILE);
                 settings(disc, copy).bring(made, _ -> {});
-                Path beside = Files.copy(made, volume.resolve(CloudInit.FILE + ".new"), StandardCopyOption.REPLACE_EXISTING);
+                Path beside =
+                        Files.copy(made, volume.resolve(CloudInit.FILE + ".new"), StandardCopyOption.REPLACE_EXISTING);
                 Files.move(beside, disc, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 FileTree.discard(work);
             }
             return "At its first boot, cloud-init gives the copy its own host name, ssh host keys and address.";
         } catch (IOException | Failure failed) {
-            return "The copy keeps the original's disc for cloud-init, so its network may stay down: " + Reason.of(failed);
+            return "The copy keeps the original's disc for cloud-init, so its network may stay down: "
+                    + Reason.of(failed);
         }
     }
 
@@ -65,8 +67,10 @@ public final class CloudInitOfCopy {
             throw foreign();
         }
         JsonNode user = JSON.readTree(userData.substring(CloudInit.HEADER.length()));
-        List<String> keys =
-                user.path("ssh_authorized_keys").valueStream().map(JsonNode::asText).toList();
+        List<String> keys = user.path("ssh_authorized_keys")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
         JsonNode subnet = JSON.readTree(read(disc, "network-config")).at("/config/0/subnets/0");
         if (subnet.isMissingNode()) {
             return new CloudInit(copy.name(), keys, null, null, null, user.has("packages"));

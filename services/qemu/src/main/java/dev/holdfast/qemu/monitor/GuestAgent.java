@@ -5,6 +5,8 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -88,6 +90,14 @@ public final class GuestAgent {
                 ask("guest-set-time", "{\"time\":" + Duration.between(Instant.EPOCH, Instant.now()).toNanos() + "}");
             }
         });
+    }
+
+    /** The IP addresses of all its interfaces, as the machine writes them. */
+    public List<String> addresses(Duration within) throws IOException {
+        List<String> found = new ArrayList<>();
+        within(within, () -> ask("guest-network-get-interfaces").innermost()
+                .forEach(each -> each.textAt("/ip-address").ifPresent(found::add)));
+        return found;
     }
 
     private QemuMessage ask(String command) throws IOException {

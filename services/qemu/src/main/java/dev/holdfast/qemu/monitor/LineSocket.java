@@ -14,6 +14,9 @@ import java.nio.file.Path;
 /** A connection to a socket of QEMU's, on which every message is a line. */
 final class LineSocket implements AutoCloseable {
 
+    /** Far above QEMU's answers. What an agent sends is up to its machine. */
+    static final int LONGEST_LINE = 4 << 20;
+
     private final SocketChannel channel;
     private final BufferedReader in;
 
@@ -37,8 +40,17 @@ final class LineSocket implements AutoCloseable {
 
     /** Null once the other side is gone. */
     QemuMessage read() throws IOException {
-        String line = in.readLine();
-        return line == null ? null : new QemuMessage(line);
+        StringBuilder line = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                return line.isEmpty() ? null : new QemuMessage(line.toString());
+            }
+            if (line.length() == LONGEST_LINE) {
+                throw new IOException("a message has more than " + LONGEST_LINE + " characters");
+            }
+            line.append((char) next);
+        }
+        return new QemuMessage(line.toString().stripTrailing());
     }
 
     @Override

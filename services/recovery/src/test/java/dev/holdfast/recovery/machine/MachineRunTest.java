@@ -156,6 +156,13 @@ class MachineRunTest {
         assertThat(secondsBehind()).isLessThanOrEqualTo(2);
     }
 
+    @Test
+    void itsAgentNamesItsAddresses() throws Exception {
+        awaitAnswer();
+
+        assertThat(new GuestAgent(sockets).addresses(BOOTS_WITHIN)).contains("127.0.0.1", "10.0.2.15");
+    }
+
     private long secondsBehind() throws IOException {
         try (SocketChannel agent = SocketChannel.open(UnixDomainSocketAddress.of(sockets.agent()))) {
             Instant asked = Instant.now();

@@ -49,7 +49,14 @@ public final class GuestLines {
 
     public static String address(GuestState guest) {
         String own = guest.spec().address();
+        if (own == null && !agentAddresses(guest).isEmpty()) {
+            return String.join(", ", agentAddresses(guest));
+        }
         return (own == null ? "its node" : own) + ":" + guest.spec().port();
+    }
+
+    private static List<String> agentAddresses(GuestState guest) {
+        return guest.phase() instanceof GuestPhase.Running ? guest.plan().addresses() : List.of();
     }
 
     private static String answers(Overview overview, GuestState guest) {
@@ -188,6 +195,7 @@ public final class GuestLines {
                 .and("onPromises", overview.isOnPromises(guest))
                 .and("cutOff", cutOff(overview, guest).orElse(null))
                 .and("address", guest.spec().address())
+                .and("agentAddresses", agentAddresses(guest))
                 .and("interface", guest.spec().network() == null ? null : guest.spec().network().interfaceName())
                 .and("port", guest.spec().port())
                 .and("possibleRunners", guest.runners().stream().map(Object::toString).toList())

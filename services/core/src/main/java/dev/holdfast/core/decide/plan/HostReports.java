@@ -7,6 +7,7 @@ import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.PlanFold;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.UpsStatus;
@@ -14,9 +15,13 @@ import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Takes what a node says of its host. */
 public final class HostReports {
+
+    private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F.:]{2,45}");
 
     private HostReports() {}
 
@@ -31,8 +36,20 @@ public final class HostReports {
             if (used != null && !used.equals(guest.plan().usage()) && !guest.isPassiveOn(node.name())) {
                 turn.observe(state -> PlanFold.measured(state, guest, used));
             }
+            takeAddresses(turn, guest.name(), report);
         }
         RebootRules.hear(turn, report);
+    }
+
+    private static void takeAddresses(Turn turn, String name, HostReport report) {
+        GuestState guest = turn.state().guests().get(name);
+        List<String> addresses = report.addresses().getOrDefault(name, List.of()).stream()
+                .filter(ADDRESS.asMatchPredicate())
+                .limit(GuestPlan.MOST_ADDRESSES)
+                .toList();
+        if (!addresses.equals(guest.plan().addresses()) && !guest.isPassiveOn(report.node())) {
+            turn.observe(state -> PlanFold.addressed(state, guest, addresses));
+        }
     }
 
     private static void record(Turn turn, NodeState node, HostReport report) {
