@@ -40,6 +40,17 @@ public record NodeSecrets(Path folder) {
         return identity("issuer");
     }
 
+    /** When the newest authority begins: a clock that shows less is wrong. The earliest of all times without access control. */
+    public Instant validFrom() {
+        try {
+            return Authority.certificates(authority()).stream()
+                    .map(each -> each.getNotBefore().toInstant())
+                    .reduce(Instant.MIN, (one, other) -> one.isAfter(other) ? one : other);
+        } catch (IOException none) {
+            return Instant.MIN;
+        }
+    }
+
     public AccessList accessList() throws IOException {
         return AccessList.read(AccessList.beside(authority()));
     }

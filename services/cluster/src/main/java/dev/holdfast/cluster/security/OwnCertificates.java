@@ -7,6 +7,7 @@ import dev.holdfast.messaging.security.NodeCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,16 +37,28 @@ public final class OwnCertificates {
     }
 
     /** Brings the node's files up to a newer access list. The list itself comes last, so that a power cut has all done again. */
-    public synchronized void apply(AccessList list, Instant now) throws IOException {
+    public synchronized void apply(AccessList list, Instant clock) throws IOException {
+        Path listFile = AccessList.beside(secrets.authority());
+        long written = Math.max(secrets.authority().toFile().lastModified(), listFile.toFile().lastModified());
         if (!list.authorities().isEmpty()) {
             AtomicFile.replaceSecret(secrets.authority(), String.join("", list.authorities()));
+        }
+        // While the clock is behind, connections are judged by the times of these files, which must not go back with it.
+        Instant validFrom = secrets.validFrom();
+        boolean isBehind = clock.isBefore(validFrom);
+        Instant now = isBehind ? Instant.ofEpochMilli(Math.max(written, validFrom.toEpochMilli())).plusSeconds(1) : clock;
+        if (isBehind) {
+            Files.setLastModifiedTime(secrets.authority(), FileTime.from(now));
         }
         String issuer = list.issuers().get(node);
         if (issuer != null && Authority.among(issuer, secrets.signingKey()).isPresent()) {
             AtomicFile.replaceSecret(secrets.issuer(), issuer);
         }
         renew(list, now, !list.lifetime().equals(secrets.accessList().lifetime()));
-        AtomicFile.replaceSecret(AccessList.beside(secrets.authority()), list.json());
+        AtomicFile.replaceSecret(listFile, list.json());
+        if (isBehind) {
+            Files.setLastModifiedTime(listFile, FileTime.from(now));
+        }
     }
 
     synchronized boolean renew(AccessList list, Instant now, boolean all) throws IOException {

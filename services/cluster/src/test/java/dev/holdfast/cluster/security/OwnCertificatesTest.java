@@ -3,9 +3,11 @@ package dev.holdfast.cluster.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.messaging.security.AccessList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +43,18 @@ class OwnCertificatesTest {
         assertThat(own.renewDue(Instant.EPOCH)).isFalse();
         assertThat(own.renewDue(now.plus(Duration.ofDays(3000)))).isTrue();
         assertThat(Authority.certificate(a.identity(ServiceName.BROKER)).getNotBefore()).isBefore(now);
+    }
+
+    @Test
+    void aClockThatIsBehindTakesNeitherFilesNorCertificatesBack() throws IOException {
+        Instant written = now.plus(Duration.ofDays(900));
+        Files.setLastModifiedTime(a.authority(), FileTime.from(written));
+
+        own.apply(a.accessList().withLifetime(Duration.ofDays(3)), Instant.EPOCH);
+
+        assertThat(Files.getLastModifiedTime(a.authority()).toInstant()).isAfter(written);
+        assertThat(Files.getLastModifiedTime(AccessList.beside(a.authority())).toInstant()).isAfter(written);
+        assertThat(a.certificates().values()).allMatch(written.plus(Duration.ofDays(2))::isBefore);
     }
 
     @Test

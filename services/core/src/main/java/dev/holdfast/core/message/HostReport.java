@@ -44,10 +44,6 @@ public record HostReport(
         this(node, incarnation, facts, runtime, usage, order, failure, Map.of());
     }
 
-    public HostReport withAddresses(Map<String, List<String>> named) {
-        return new HostReport(node, incarnation, facts, runtime, usage, order, failure, named);
-    }
-
     @Override
     public String summary() {
         return node + " reports on its host; its UPS " + facts.ups().says();

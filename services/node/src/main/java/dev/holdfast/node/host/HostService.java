@@ -16,6 +16,8 @@ import dev.holdfast.node.process.Poller;
 import dev.holdfast.recovery.NodeFacts;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +49,7 @@ public final class HostService implements AutoCloseable {
     private final GuardClient guard;
     private final TopicWriter<HostReport> topic;
     private final HostOrders orders;
-    private final EarliestTime earliest;
+    private final Instant certificatesBegin;
     private final UsageMeter meter = new UsageMeter();
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
@@ -80,9 +82,9 @@ public final class HostService implements AutoCloseable {
         this.guard = guard;
         this.topic = topic;
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
-        this.earliest = EarliestTime.of(folder.secrets());
-        this.addresses =
-                new Poller<>("addresses", ASKS_AGENTS_EVERY, Map.of(), _ -> MachineAddresses.of(guests.get(), node));
+        this.certificatesBegin = folder.secrets().validFrom();
+        this.addresses = new Poller<>(
+                "addresses", ASKS_AGENTS_EVERY, Map.of(), before -> MachineAddresses.of(guests.get(), node, before));
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
     }
 
@@ -142,7 +144,7 @@ public final class HostService implements AutoCloseable {
         String stayedOn = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
         String problem = Optional.ofNullable(read.mistake())
                 .or(() -> Optional.ofNullable(read.ups().problem()))
-                .or(() -> earliest.problemAt(Instant.now()))
+                .or(this::wrongClock)
                 .orElse(null);
         return new HostFacts(
                 capacity,
@@ -154,20 +156,27 @@ public final class HostService implements AutoCloseable {
                 read.ups().isCharging());
     }
 
+    /** It does not name what the clock shows, so it stays the same from one report to the next. */
+    private Optional<String> wrongClock() {
+        return Instant.now().isBefore(certificatesBegin)
+                ? Optional.of("its clock is behind, earlier than the cluster's certificates of "
+                        + LocalDate.ofInstant(certificatesBegin, ZoneOffset.UTC)
+                        + "; set it, and check the battery of its board")
+                : Optional.empty();
+    }
+
     private void report(long turn, HostPower.Reading read)
             throws ExecutionException, InterruptedException, TimeoutException {
         HostOrders.Outcome outcome = orders.outcome();
-        HostReport plain = new HostReport(
+        HostReport report = new HostReport(
                 node.node(),
                 node.incarnation(),
                 facts(read, outcome),
                 read.ups().runtime(),
                 usage,
                 outcome.order(),
-                outcome.failure());
-        // Older schemas have no addresses, and the rest must not wait for newer ones.
-        HostReport whole = plain.withAddresses(addresses.newest());
-        HostReport report = topic.carries(whole) ? whole : plain;
+                outcome.failure(),
+                addresses.newest());
         // By what follows a report, the host knows that the log still works.
         boolean asksLog = orders.awaitsReboot() || read.isLow() && turn % REPEATS_EVERY == 0;
         if (!topic.carries(report)) {

@@ -28,8 +28,9 @@ final class MachineAddresses {
 
     private MachineAddresses() {}
 
-    /** A machine whose agent does not answer is left out. */
-    static Map<String, List<String>> of(Collection<GuestState> guests, NodeFacts node) {
+    /** An agent refuses while a snapshot has it frozen, so what it named before stays until it answers. */
+    static Map<String, List<String>> of(
+            Collection<GuestState> guests, NodeFacts node, Map<String, List<String>> before) {
         Map<String, List<String>> found = new HashMap<>();
         for (GuestState guest : guests) {
             if (isWorthAsking(guest, node.node())) {
@@ -38,6 +39,7 @@ final class MachineAddresses {
                     found.put(guest.name(), reachable(agent.addresses(ANSWERS_WITHIN)));
                 } catch (IOException silent) {
                     LOG.debug("The agent of {} names no addresses: {}", guest.name(), silent.getMessage());
+                    found.put(guest.name(), before.getOrDefault(guest.name(), List.of()));
                 }
             }
         }
