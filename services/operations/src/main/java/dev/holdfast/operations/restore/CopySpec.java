@@ -15,7 +15,6 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.guest.FixedHardware;
 import dev.holdfast.operations.guest.GuestAddresses;
-import dev.holdfast.operations.imports.CloudInitOfCopy;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -143,7 +142,7 @@ final class CopySpec {
         List<String> notes = new ArrayList<>();
         moved.forEach((from, to) ->
                 notes.add("The copy uses the address of its node, and port %d in place of %d.".formatted(to, from)));
-        if (isBridged() && !CloudInitOfCopy.isNeeded(original)) {
+        if (isBridged()) {
             notes.add(
                     "The copy is on the same bridge, with a new MAC. If an address is fixed inside the machine, the copy will take the "
                             + "address of " + original.name()

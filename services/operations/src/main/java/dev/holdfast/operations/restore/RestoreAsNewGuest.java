@@ -55,6 +55,10 @@ public final class RestoreAsNewGuest {
                     notes);
         }
         try (Staging staging = new Staging(site.node(), name)) {
+            if (CloudInitOfCopy.isNeeded(copy.spec())) {
+                // An earlier attempt may have had another address.
+                staging.fetchAnew();
+            }
             staging.stage(RestoreNote.Purpose.COPY, backup, null, folder -> {
                 site.fetcher().fetch(backup, folder);
                 if (CloudInitOfCopy.isNeeded(copy.spec())) {

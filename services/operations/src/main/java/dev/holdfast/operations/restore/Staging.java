@@ -64,6 +64,18 @@ final class Staging implements AutoCloseable {
         return replacement;
     }
 
+    /** What an earlier restore has staged no longer counts as whole. */
+    void fetchAnew() throws IOException {
+        Optional<RestoreNote> before = RestoreNote.read(noteFile);
+        if (before.isPresent()) {
+            write(new RestoreNote(
+                    before.get().purpose(),
+                    before.get().backup(),
+                    false,
+                    before.get().untied()));
+        }
+    }
+
     /** Stages a backup unless it waits here already. What an interrupted restore left is deleted: its files may hold anything. */
     void stage(RestoreNote.Purpose purpose, Chosen chosen, RestoreNote.Rules untied, Filler filler)
             throws BackupException, IOException, InterruptedException {

@@ -52,6 +52,23 @@ class RestoreAsNewGuestTest {
     }
 
     @Test
+    void aCloudImageIsFetchedAgainBecauseItsDiscHasTheAddressOfTheEarlierAttempt() throws Exception {
+        SmallCluster cluster = new SmallCluster(folder);
+        GuestSpec image = SmallCluster.spec("name: web\nport: 8080\nprobe: {kind: http}\nmachine: {memory: 1GiB, "
+                + "disks: [{file: system.raw}, {file: cloud-init.iso, kind: cdrom, bus: scsi}], "
+                + "network: [{forward: {8080: 80}}]}\n");
+        Chosen backup = SmallCluster.backup("first", image);
+        try (Staging earlier = new Staging(cluster.node, "old")) {
+            earlier.stage(RestoreNote.Purpose.COPY, backup, null, _ -> {});
+        }
+
+        RestoreResult result = new RestoreAsNewGuest(cluster.site(), "old", null, List.of()).run(backup, false);
+
+        assertThat(cluster.fetches).isOne();
+        assertThat(result.notes()).anyMatch(note -> note.contains("cloud-init"));
+    }
+
+    @Test
     void whatAnImportBroughtIsNotDeleted() throws Exception {
         SmallCluster cluster = new SmallCluster(folder);
         cluster.node.staged("old").open();
