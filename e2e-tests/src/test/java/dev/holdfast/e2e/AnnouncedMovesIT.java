@@ -24,6 +24,12 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class AnnouncedMovesIT {
 
+    static {
+        // Where the recipe of its disk is.
+        System.setProperty(
+                "holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
+    }
+
     private static final DemoGuest MACHINE = DemoGuest.ofKind("vm").orElseThrow();
     private static final String NAME = MACHINE.name();
     private static final Duration PATIENCE = Duration.ofMinutes(2);

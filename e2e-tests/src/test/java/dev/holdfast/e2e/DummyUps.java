@@ -1,6 +1,7 @@
 package dev.holdfast.e2e;
 
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.operations.imports.Tool;
 import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,12 @@ final class DummyUps implements AutoCloseable {
         start("dummy-ups", "-a", "rack");
         Waiting.until(() -> Files.exists(folder.resolve("dummy-ups-rack")), WITHIN);
         start("upsd");
+        Waiting.until(this::isWritable, WITHIN);
+    }
+
+    /** The server refuses a change until the driver has told it which variables may be set. */
+    private boolean isWritable() {
+        return Tool.run(List.of("upsrw", name())).output().contains("[ups.status]");
     }
 
     static boolean isInstalled() {

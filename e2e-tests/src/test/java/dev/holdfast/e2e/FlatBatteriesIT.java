@@ -20,7 +20,9 @@ class FlatBatteriesIT {
         ShiftedClock.needLibfaketime();
         try (TestCluster cluster = TestCluster.secured("flat-batteries", Duration.ofSeconds(3))) {
             cluster.keepFromOthers();
-            cluster.moveTo("a");
+            if (!cluster.owner().equals("a")) {
+                cluster.moveTo("a");
+            }
             long epoch = cluster.epoch();
             cluster.kill("a", "b", "c");
 
