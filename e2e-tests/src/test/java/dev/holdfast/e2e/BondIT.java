@@ -20,7 +20,7 @@ class BondIT {
     /** $0 are the page's commands. */
     private static final String SCRIPT = """
             set -e
-            modprobe -d /run bonding max_bonds=0
+            modprobe bonding max_bonds=0
             ip link add trunk0 type veth peer name trunk1
             ip netns add a; ip netns add b
             for card in 0 1; do
@@ -53,7 +53,7 @@ class BondIT {
         String commands = Transcript.block("networks.md", "type bond").stream()
                 .map(Transcript.Entry::command)
                 .collect(Collectors.joining("\n"));
-        Command.Result result = Command.of("../infra/ci/uml", "bash", "-c", SCRIPT, commands)
+        Command.Result result = Command.of("../infra/ci/emulated-host", "--", "bash", "-c", SCRIPT, commands)
                 .withErrors()
                 .within(Duration.ofMinutes(8))
                 .run();

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Machines on the bridges of two nodes, which a trunk joins. They run under a kernel that filters VLANs. That has one processor,
- * too little for a cluster, so this kills and starts a machine as the nodes of a failover do.
+ * Machines on the bridges of two nodes, which a trunk joins. They run under KVM on the emulated host, whose kernel filters VLANs.
+ * That is too slow for a cluster, so this kills and starts a machine as the nodes of a failover do.
  */
 @Tag("release")
 class VlanMachinesIT {
@@ -44,8 +44,9 @@ class VlanMachinesIT {
                 .toList()
                 .getLast();
         Command.Result result = Command.of(
-                        "../infra/ci/uml",
-                        ProcessHandle.current().info().command().orElseThrow(),
+                        "../infra/ci/emulated-host",
+                        "--",
+                        "java",
                         "--enable-native-access=ALL-UNNAMED",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
@@ -60,7 +61,7 @@ class VlanMachinesIT {
                 .containsSubsequence("on a it reaches: 1", "on b it reaches: 1", "in the other VLAN it reaches: 2");
     }
 
-    /** Runs under that kernel; the argument is the machines' disk. */
+    /** Runs on that host; the argument is the machines' disk. */
     public static void main(String[] image) throws Exception {
         assertThat(Command.of("sh", "-ec", NETWORK).run().succeeded()).isTrue();
         boot(image[0], 1, "a", 110);
@@ -84,7 +85,7 @@ class VlanMachinesIT {
                 name: m%d
                 port: 80
                 probe: {kind: agent}
-                machine: {memory: 128MiB, accelerator: emulated, agent: true, disks: [{file: system.raw}],
+                machine: {memory: 128MiB, vhost: true, agent: true, disks: [{file: system.raw}],
                   network: [{bridge: br-%s, vlan: %d}]}
                 """.formatted(number, node, vlan)));
         Path volume = Files.createDirectories(Path.of("/run", spec.name()));

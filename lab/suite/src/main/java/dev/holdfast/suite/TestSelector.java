@@ -18,12 +18,12 @@ record TestSelector(String className, List<String> methods) {
     /**
      * Whether a test with those tags is of that kind. A test tagged {@code release} is not {@code long}, even if its class is.
      *
-     * @param kind {@code long}, {@code release}, or {@code all} for both and the quick tests
+     * @param kind {@code long}, {@code release}, {@code all} for both and the quick tests, or {@code bench}
      */
     static boolean isOfKind(String kind, Set<String> tags) {
-        return !tags.contains("bench")
+        return tags.contains("bench") == kind.equals("bench")
                 && switch (kind) {
-                    case "all" -> true;
+                    case "all", "bench" -> true;
                     case "long" -> tags.contains("long") && !tags.contains("release");
                     case "release" -> tags.contains("release");
                     default -> throw new BadInput("'" + kind + "' is no kind of test; use long, release or all");

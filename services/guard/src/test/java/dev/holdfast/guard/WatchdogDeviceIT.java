@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.host.process.SmallJvm;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class WatchdogDeviceIT {
 
-    private static final Pattern FACT = Pattern.compile("^(\\w+)=(.*)\\r\\n", Pattern.MULTILINE);
-    private static final String ENDED = "watchdog-vm: ended with ";
+    private static final Pattern FACT = Pattern.compile("^(\\w+)=(.*)\\n", Pattern.MULTILINE);
+    private static final int HOST_WAS_RESET = 125;
     private static final long TIMEOUT_MS = 3000;
     /** The least margin: 250 ms + 2 %. */
     private static final long LATE_MS = 310;
@@ -38,6 +37,7 @@ class WatchdogDeviceIT {
 
     private final Map<String, String> facts = new HashMap<>();
     private String console;
+    private int exitCode;
 
     @BeforeAll
     static void needsQemu() {
@@ -48,7 +48,7 @@ class WatchdogDeviceIT {
     void nothingResetsTheMachineOnceItsGuestsAreProvenDead() throws Exception {
         play("survives");
 
-        assertThat(console).contains(ENDED + 0);
+        assertThat(exitCode).as(console).isZero();
         assertThat(facts)
                 .containsEntry("device", "i6300ESB timer, 43 timeouts, inactive")
                 .containsEntry("armed", "active, 3")
@@ -98,19 +98,15 @@ class WatchdogDeviceIT {
     }
 
     private void assertResetInTime() {
-        assertThat(console).doesNotContain(ENDED).contains("aliveMs=");
+        assertThat(exitCode).as(console).isEqualTo(HOST_WAS_RESET);
+        assertThat(console).contains("aliveMs=");
         assertThat(Long.parseLong(facts.get("aliveMs"))).isBetween(TIMEOUT_MS - LATE_MS, TIMEOUT_MS + LATE_MS);
     }
 
     private void play(String scene) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                "../../infra/ci/watchdog-vm", "--read", Machine.javaHome().toString()));
-        for (String entry : Machine.classPath().split(File.pathSeparator)) {
-            Path path = Path.of(entry);
-            command.addAll(List.of("--read", (Files.isDirectory(path) ? path : path.getParent()).toString()));
-        }
-        command.add("--");
-        command.addAll(SmallJvm.command(Machine.javaHome(), Machine.classPath(), WatchdogScenes.class, List.of(scene)));
+        List<String> command = new ArrayList<>(List.of("../../infra/ci/emulated-host", "--watchdog", "--"));
+        command.addAll(
+                SmallJvm.command(Path.of("/opt/java"), Machine.classPath(), WatchdogScenes.class, List.of(scene)));
         Path output = folder.resolve("console");
         Process machine = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -120,7 +116,7 @@ class WatchdogDeviceIT {
             boolean ended = machine.waitFor(20, TimeUnit.MINUTES);
             console = Files.readString(output, StandardCharsets.ISO_8859_1);
             assertThat(ended).as(console).isTrue();
-            assertThat(machine.exitValue()).as(console).isZero();
+            exitCode = machine.exitValue();
         } finally {
             machine.destroy();
         }

@@ -44,8 +44,8 @@ final class WatchdogScenes {
     private Duration fedAt;
 
     public static void main(String[] args) throws Exception {
-        if (!Files.exists(Path.of("/modules/i6300esb.ko"))) {
-            throw new IllegalStateException("this resets the machine: run it only in infra/ci/watchdog-vm");
+        if (!Files.exists(Path.of("/control/modules"))) {
+            throw new IllegalStateException("this resets the machine: run it only on infra/ci/emulated-host");
         }
         WatchdogScenes scenes = new WatchdogScenes();
         scenes.startSupervisor();
@@ -84,9 +84,9 @@ final class WatchdogScenes {
         signal("orderlyStop", supervisor, NativeCalls.SIGTERM);
         Thread.sleep(NO_RESET);
 
-        shell("insmod /modules/softdog.ko");
+        shell("modprobe softdog");
         say("softdog", examine(SOFTDOG));
-        shell("rmmod softdog && insmod /modules/softdog.ko nowayout=1 soft_margin=2");
+        shell("rmmod softdog && modprobe softdog nowayout=1 soft_margin=2");
         say("nowayout", examine(SOFTDOG));
         Thread.sleep(NO_RESET);
     }
@@ -224,11 +224,7 @@ final class WatchdogScenes {
     }
 
     private static boolean shell(String command) throws IOException, InterruptedException {
-        return new ProcessBuilder("/busybox/sh", "-c", command)
-                        .inheritIO()
-                        .start()
-                        .waitFor()
-                == 0;
+        return new ProcessBuilder("/bin/sh", "-c", command).inheritIO().start().waitFor() == 0;
     }
 
     private static String read(String attribute) throws IOException {

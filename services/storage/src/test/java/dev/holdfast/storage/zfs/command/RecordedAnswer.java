@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What a command of a real ZFS once said: {@code infra/ci/openzfs-vm record} and {@code infra/ci/record-zfs-fuse} write
+ * What a command of a real ZFS once said: {@code infra/ci/record-openzfs} and {@code infra/ci/record-zfs-fuse} write
  * these files.
  *
  * @param command as it was run, in one line

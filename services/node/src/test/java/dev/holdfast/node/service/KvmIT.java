@@ -1,0 +1,114 @@
+package dev.holdfast.node.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.node.Processor;
+import dev.holdfast.qemu.command.MachineProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two emulated hosts with KVM, OpenZFS and different processors, on one cable. A mirrored machine on their bridges takes rows from this
+ * test, and migrates live there and back.
+ */
+@Tag("release")
+class KvmIT {
+    private static final String OLDER_PROCESSOR = "EPYC,+svm,+npt,-avx2,-bmi1,-bmi2,-adx,-fma,-f16c";
+
+    /** The arguments are the shared folder, the node, its address and the command. */
+    private static final String ON_HOST = """
+            shared=$0 node=$1 address=$2; shift 2
+            ip link add br0 up type bridge forward_delay 0
+            ip link set eth0 master br0 up
+            ip address add "$address/24" dev br0
+            truncate -s 3G /var/tmp/pool
+            zpool create -O mountpoint=none tank /var/tmp/pool
+            while ps -eo uid,args ww >> "$shared/processes-$node"; do sleep 5; done &
+            exec "$@"
+            """;
+
+    @Test
+    void aLinuxMachine() throws Exception {
+        try (TwoNodes nodes = new TwoNodes("kvm-linux", Duration.ofMinutes(10))) {
+            nodes.addImage();
+            thereAndBack(nodes, "memory: 128MiB");
+        }
+    }
+
+    @Test
+    void aMachineForWindowsWithTpmAndSecureBoot() throws Exception {
+        try (TwoNodes nodes = new TwoNodes("kvm-windows", Duration.ofMinutes(20))) {
+            nodes.addImage("--signed");
+            assertThat(thereAndBack(nodes, "memory: 384MiB, os: windows, firmware: uefi, tpm: true, secureBoot: true"))
+                    .contains("TPM", "Secure Boot");
+            assertThat(nodes.shared().resolve("processes-b")).content().contains("hv-time=on");
+        }
+    }
+
+    /** Returns what the machine says of its boot. */
+    private static List<String> thereAndBack(TwoNodes nodes, String machine) throws IOException, InterruptedException {
+        int port = TwoNodes.freePort();
+        startHosts(nodes, port);
+        List<Processor> processors = nodes.awaitNodes();
+        assertThat(processors).doesNotContainNull().doesNotHaveDuplicates();
+        String cpu = Processor.bestCommonModel(processors).orElseThrow();
+        nodes.declare(TwoNodes.spec("""
+                address: 10.0.2.15
+                port: 80
+                probe: {kind: http, path: /, interval: 10s, timeout: 10s, failuresBeforeDown: 50, startWithin: 30m}
+                replication: {mode: synchronous, targets: [a, b], interval: 10m}
+                machine: {%s, cpu: "%s,enforce=on", type: pc-q35-7.2, vhost: true, disks: [{file: system.raw}],
+                  network: [{bridge: br0}]}
+                """.formatted(machine, cpu)));
+        try (MachineClient client = new MachineClient(nodes, port, Duration.ofSeconds(2))) {
+            nodes.awaitSettledOn("a");
+            for (String node : List.of("b", "a")) {
+                nodes.migrateTo(node);
+                int rows = client.assertSameBootAndAllRows(nodes);
+                System.out.printf("measured: on %s with %s, the same boot and all %d rows%n", node, cpu, rows);
+                assertThat(Files.readAllLines(nodes.shared().resolve("processes-" + node)))
+                        .anyMatch(line -> line.matches(" *" + MachineProgram.USER + " \\S*qemu-system.*accel=kvm.*"))
+                        .anyMatch(line -> line.contains("[vhost-"));
+            }
+            return client.boot();
+        }
+    }
+
+    /** The emulator of a is the hub, and forwards that port to the machine wherever it runs. */
+    private static void startHosts(TwoNodes nodes, int port) throws IOException, InterruptedException {
+        String cable = "stream,id=cable,addr.type=inet,addr.host=127.0.0.1,addr.port=" + TwoNodes.freePort();
+        start(nodes, "a", "max", """
+                -netdev user,id=user,restrict=on,hostfwd=tcp:127.0.0.1:%d-10.0.2.15:80 -netdev %s,server=on
+                -netdev hubport,id=toUser,hubid=0,netdev=user -netdev hubport,id=toCable,hubid=0,netdev=cable
+                -netdev hubport,id=card,hubid=0
+                -device virtio-net-pci,netdev=card,mac=52:54:00:00:00:0a,romfile=""".formatted(port, cable));
+        nodes.await("the first host", () -> Files.exists(nodes.shared().resolve("processes-a")));
+        start(
+                nodes,
+                "b",
+                OLDER_PROCESSOR,
+                "-netdev " + cable + " -device virtio-net-pci,netdev=cable,mac=52:54:00:00:00:0b,romfile=");
+    }
+
+    private static void start(TwoNodes nodes, String node, String cpu, String network) throws IOException {
+        String shared = nodes.shared().toString();
+        List<String> command = new ArrayList<>(
+                List.of("../../infra/ci/emulated-host", "--write", shared, "--cpu", cpu, "--memory", "3072"));
+        Stream.of(network.split("\\s+")).forEach(argument -> command.addAll(List.of("--qemu", argument)));
+        command.addAll(List.of(
+                "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
+        // Checking classes takes minutes there.
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        nodes.start(
+                node,
+                command,
+                List.of("/var/lib/holdfast", "10.0.2.101:19000", "10.0.2.102:19000", "tank/" + ClusterConfig.NODE));
+    }
+}
