@@ -7,28 +7,36 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** After a power cut, two of three hosts come back with a clock from before their certificates. */
+/** After a power cut, two of three hosts come back with a wrong clock. */
 @Tag("release")
 class FlatBatteriesIT {
 
-    private static final Duration YEAR_BEHIND = Duration.ofDays(-365);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final List<String> FLAT = List.of("a", "b");
 
     @Test
-    void theGuestRunsAgainAndStatusNamesTheClocks() throws Exception {
+    void aYearBehindTheGuestRunsAgainAndStatusNamesTheClocks() throws Exception {
+        comeBack(Duration.ofDays(-365), "a", "its clock is behind");
+    }
+
+    @Test
+    void tenYearsAheadTheyStillTakeTheNodeWhoseClockIsRight() throws Exception {
+        comeBack(Duration.ofDays(3650), "c", "its clock has jumped");
+    }
+
+    private static void comeBack(Duration shift, String owner, String alert) throws Exception {
         ShiftedClock.needLibfaketime();
-        try (TestCluster cluster = TestCluster.secured("flat-batteries", Duration.ofSeconds(3))) {
+        try (TestCluster cluster = TestCluster.secured("flat-batteries-" + owner, Duration.ofSeconds(3))) {
             cluster.keepFromOthers();
-            if (!cluster.owner().equals("a")) {
-                cluster.moveTo("a");
+            if (!cluster.owner().equals(owner)) {
+                cluster.moveTo(owner);
             }
             long epoch = cluster.epoch();
             cluster.kill("a", "b", "c");
 
             cluster.start("c");
             for (String node : FLAT) {
-                ShiftedClock.start(cluster, node, YEAR_BEHIND);
+                ShiftedClock.start(cluster, node, shift);
             }
 
             cluster.awaitAnsweringAgain(epoch);
@@ -36,10 +44,10 @@ class FlatBatteriesIT {
             cluster.awaitReplicated();
             cluster.await("status names both clocks", PATIENCE, () -> {
                 String status = cluster.holdfast("status").text().replaceAll("\\s+", " ");
-                return FLAT.stream().allMatch(node -> status.contains("Node " + node + ": its clock is behind"));
+                return FLAT.stream().allMatch(node -> status.contains("Node " + node + ": " + alert));
             });
             assertThat(cluster.holdfast("status").text()).doesNotContain("Node c: its clock");
-            assertThat(cluster.owner()).isEqualTo("a");
+            assertThat(cluster.owner()).isEqualTo(owner);
             cluster.proveSafety();
         }
     }

@@ -3,6 +3,7 @@ package dev.holdfast.cluster.security;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.ClockJump;
 import dev.holdfast.messaging.security.NodeCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -76,11 +78,21 @@ public final class OwnCertificates {
         // Not from now: a node whose clock is ahead would make certificates that nobody takes yet.
         Instant begin = own.getNotBefore().toInstant();
         Instant end = (now.isAfter(begin) ? now : begin).plus(list.lifetime());
+        noteJump(now);
         for (String name : due) {
             AtomicFile.replaceSecret(secrets.identity(name),
                     issuer.issue(Holder.service(config, node, name, machine), begin, end) + issuer.certificatePem());
         }
         return true;
+    }
+
+    private void noteJump(Instant now) throws IOException {
+        Instant written = Instant.ofEpochMilli(
+                holders().mapToLong(name -> secrets.identity(name).toFile().lastModified()).max().orElseThrow());
+        Collection<Instant> ends = secrets.certificates().values();
+        if (!ends.isEmpty() && ends.stream().allMatch(now::isAfter) && now.isAfter(written.plus(ClockJump.SHORTEST))) {
+            AtomicFile.replaceSecret(ClockJump.beside(secrets.authority()), new ClockJump(written, now).text());
+        }
     }
 
     private Stream<String> holders() {

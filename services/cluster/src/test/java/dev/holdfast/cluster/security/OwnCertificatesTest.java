@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.ClockJump;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,5 +86,16 @@ class OwnCertificatesTest {
         AccessReport report = AccessReport.parse(AccessReport.of(new NodeConfig(TestSecrets.CONFIG, "a"), a).line()).orElseThrow();
         assertThat(report.renews()).isFalse();
         assertThat(Duration.between(report.overdue(), report.end())).hasDays(30);
+    }
+
+    @Test
+    void onlyAJumpPastTheEndOfAllOfThemIsNoted() throws IOException {
+        Path note = ClockJump.beside(a.authority());
+        assertThat(own.renewDue(now.plus(Duration.ofDays(500)))).isTrue();
+        assertThat(note).doesNotExist();
+
+        Instant ahead = now.plus(Duration.ofDays(3650));
+        assertThat(own.renewDue(ahead)).isTrue();
+        assertThat(ClockJump.recent(note, ahead)).isPresent();
     }
 }

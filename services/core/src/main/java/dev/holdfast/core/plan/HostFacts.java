@@ -19,6 +19,9 @@ public record HostFacts(
         boolean charging)
         implements Buildable<HostFacts> {
 
+    /** How a {@link #problem} with the wall clock begins. */
+    public static final String ITS_CLOCK = "its clock";
+
     /** Of {@link #mayRun}. */
     public static final int MOST_COMMANDS = 16;
 

@@ -1,6 +1,7 @@
 package dev.holdfast.messaging.security;
 
 import java.net.Socket;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -9,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
@@ -24,24 +26,28 @@ import org.slf4j.LoggerFactory;
  * neither, and it may be the machine's clock that is wrong. Refuses whom the access list refuses.
  *
  * <p>A flat battery sets a clock back to before all certificates. The time is then at least that at which this machine's own
- * certificates were written, so a chain that is not valid yet by the clock is judged at that time.
+ * certificates were written, so a chain that is not valid yet by the clock is judged at that time. For a clock that is
+ * years ahead, see {@link ClockJump}.
  */
 final class NamingTrust extends X509ExtendedTrustManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamingTrust.class);
 
     private final X509ExtendedTrustManager byClock;
-    private final X509ExtendedTrustManager byFiles;
+    private final KeyStore authorities;
+    private final Path jumpFile;
     private final Instant writtenAt;
     private final AccessList list;
     private final boolean betweenPeers;
 
     /** @param writtenAt when the newest of this machine's files of certificates was written */
-    NamingTrust(KeyStore authorities, Instant writtenAt, AccessList list, boolean betweenPeers) throws GeneralSecurityException {
+    NamingTrust(KeyStore authorities, Instant writtenAt, Path jumpFile, AccessList list, boolean betweenPeers)
+            throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(authorities);
         this.byClock = managerOf(factory);
-        this.byFiles = managerAt(writtenAt, authorities);
+        this.authorities = authorities;
+        this.jumpFile = jumpFile;
         this.writtenAt = writtenAt;
         this.list = list;
         this.betweenPeers = betweenPeers;
@@ -73,14 +79,26 @@ final class NamingTrust extends X509ExtendedTrustManager {
     /** The platform's manager that has the last word on a chain which is not refused here. */
     private X509ExtendedTrustManager platformFor(X509Certificate[] chain) throws CertificateException {
         Instant now = Instant.now();
-        boolean isClockBehind = isValidOnlyByFiles(chain, now, writtenAt);
-        Optional<String> reason = Refusals.of(List.of(chain), list).or(() -> outOfDate(chain, isClockBehind ? writtenAt : now));
+        Instant judgedAt = isValidOnlyByFiles(chain, now, writtenAt) ? writtenAt : endWithinJump(chain, now, jumpFile).orElse(now);
+        Optional<String> reason = Refusals.of(List.of(chain), list).or(() -> outOfDate(chain, judgedAt));
         if (reason.isPresent()) {
             // Kafka tells neither side more than that the handshake failed.
             LOG.warn("a connection was refused: {}", reason.get());
             throw new CertificateException(reason.get());
         }
-        return isClockBehind ? byFiles : byClock;
+        try {
+            return judgedAt.equals(now) ? byClock : managerAt(judgedAt, authorities);
+        } catch (GeneralSecurityException unusable) {
+            throw new CertificateException(unusable);
+        }
+    }
+
+    /** The last moment of a chain that has expired only by a recent jump of the clock. */
+    static Optional<Instant> endWithinJump(X509Certificate[] chain, Instant now, Path jumpFile) {
+        return Arrays.stream(chain)
+                .map(each -> each.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .filter(end -> end.isBefore(now) && ClockJump.recent(jumpFile, now).filter(jump -> jump.covers(end)).isPresent());
     }
 
     static Optional<String> outOfDate(X509Certificate[] chain, Instant now) {

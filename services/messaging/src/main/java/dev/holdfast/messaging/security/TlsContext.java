@@ -90,7 +90,7 @@ record TlsContext(
             KeyStore own = files.keystore();
             SSLContext context = SSLContext.getInstance((String) settings.get(SslConfigs.SSL_PROTOCOL_CONFIG));
             AccessList list = AccessList.read(accessList);
-            NamingTrust trust = new NamingTrust(files.truststore(), writtenAt, list, betweenPeers);
+            NamingTrust trust = new NamingTrust(files.truststore(), writtenAt, ClockJump.beside(accessList), list, betweenPeers);
             context.init(own == null ? null : keys(own), new TrustManager[] {trust}, null);
             return new TlsContext(context, own, files.truststore(), trust, list, ConcurrentHashMap.newKeySet());
         } catch (GeneralSecurityException | IOException unusable) {

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NamingTrustTest {
 
@@ -58,5 +62,20 @@ class NamingTrustTest {
     private static X509Certificate[] chain() throws CertificateException {
         return new X509Certificate[] {(X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(CERTIFICATE.getBytes(StandardCharsets.US_ASCII)))};
+    }
+
+    @Test
+    void forThirtyDaysAfterAJumpOfTheClockWhatEndedWithinItIsTaken(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("clock-jump");
+        Instant clock = Instant.parse("2037-01-01T00:00:00Z");
+        assertThat(NamingTrust.endWithinJump(chain(), clock, file)).as("without a jump").isEmpty();
+
+        Files.writeString(file, new ClockJump(Instant.parse("2027-01-01T00:00:00Z"), clock).text());
+        assertThat(NamingTrust.endWithinJump(chain(), clock.plus(Duration.ofDays(29)), file)).isPresent();
+        assertThat(NamingTrust.endWithinJump(chain(), clock.plus(Duration.ofDays(31)), file)).isEmpty();
+        assertThat(NamingTrust.endWithinJump(chain(), Instant.parse("2029-01-01T00:00:00Z"), file)).as("the clock was set").isEmpty();
+
+        Files.writeString(file, new ClockJump(Instant.parse("2028-01-01T00:00:00Z"), clock).text());
+        assertThat(NamingTrust.endWithinJump(chain(), clock, file)).as("expired before the jump").isEmpty();
     }
 }

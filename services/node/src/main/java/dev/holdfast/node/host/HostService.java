@@ -16,10 +16,7 @@ import dev.holdfast.node.process.Poller;
 import dev.holdfast.recovery.NodeFacts;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +46,7 @@ public final class HostService implements AutoCloseable {
     private final GuardClient guard;
     private final TopicWriter<HostReport> topic;
     private final HostOrders orders;
-    private final Instant certificatesBegin;
+    private final ClockDoubt clockDoubt;
     private final UsageMeter meter = new UsageMeter();
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
@@ -82,7 +79,7 @@ public final class HostService implements AutoCloseable {
         this.guard = guard;
         this.topic = topic;
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
-        this.certificatesBegin = folder.secrets().validFrom();
+        this.clockDoubt = new ClockDoubt(folder.secrets());
         this.addresses = new Poller<>(
                 "addresses", ASKS_AGENTS_EVERY, Map.of(), before -> MachineAddresses.of(guests.get(), node, before));
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
@@ -117,7 +114,7 @@ public final class HostService implements AutoCloseable {
             if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
-                rank(running.value());
+                OutOfMemoryOrder.apply(running.value(), node.known());
             }
             report(turn, read);
         } catch (ExecutionException | TimeoutException | RuntimeException notNow) {
@@ -125,26 +122,11 @@ public final class HostService implements AutoCloseable {
         }
     }
 
-    private void rank(List<GuestView> running) {
-        Map<String, Integer> priorities = new HashMap<>();
-        Map<String, List<Long>> processes = new HashMap<>();
-        for (GuestView view : running) {
-            node.known()
-                    .apply(view.guest())
-                    .ifPresent(
-                            guest -> priorities.put(view.guest(), guest.spec().priority()));
-            processes.put(
-                    view.guest(),
-                    view.processes().stream().map(each -> (long) each.pid()).toList());
-        }
-        OutOfMemoryOrder.apply(priorities, processes::get);
-    }
-
     private HostFacts facts(HostPower.Reading read, HostOrders.Outcome outcome) {
         String stayedOn = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
         String problem = Optional.ofNullable(read.mistake())
                 .or(() -> Optional.ofNullable(read.ups().problem()))
-                .or(this::wrongClock)
+                .or(() -> clockDoubt.at(Instant.now()))
                 .orElse(null);
         return new HostFacts(
                 capacity,
@@ -154,15 +136,6 @@ public final class HostService implements AutoCloseable {
                 read.ups().status(),
                 stayedOn != null ? "the host did not go off: " + stayedOn : problem,
                 read.ups().isCharging());
-    }
-
-    /** It does not name what the clock shows, so it stays the same from one report to the next. */
-    private Optional<String> wrongClock() {
-        return Instant.now().isBefore(certificatesBegin)
-                ? Optional.of("its clock is behind, earlier than the cluster's certificates of "
-                        + LocalDate.ofInstant(certificatesBegin, ZoneOffset.UTC)
-                        + "; set it, and check the battery of its board")
-                : Optional.empty();
     }
 
     private void report(long turn, HostPower.Reading read)

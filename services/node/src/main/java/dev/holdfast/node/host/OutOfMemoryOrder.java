@@ -1,12 +1,16 @@
 package dev.holdfast.node.host;
 
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.guard.protocol.GuestView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +28,20 @@ final class OutOfMemoryOrder {
     private static final String USUAL = "0";
 
     private OutOfMemoryOrder() {}
+
+    static void apply(List<GuestView> running, Function<String, Optional<GuestState>> known) {
+        Map<String, Integer> priorities = new HashMap<>();
+        Map<String, List<Long>> processes = new HashMap<>();
+        for (GuestView view : running) {
+            known.apply(view.guest())
+                    .ifPresent(
+                            guest -> priorities.put(view.guest(), guest.spec().priority()));
+            processes.put(
+                    view.guest(),
+                    view.processes().stream().map(each -> (long) each.pid()).toList());
+        }
+        apply(priorities, processes::get);
+    }
 
     /** @param priorities of the guests that run here, by name */
     static void apply(Map<String, Integer> priorities, Function<String, List<Long>> processes) {

@@ -1,6 +1,8 @@
 package dev.holdfast.operations.doctor;
 
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.plan.HostFacts;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.output.Span;
@@ -10,8 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What the machines' clocks show: nothing is decided by it, but certificates end and people read by it. */
@@ -25,7 +29,7 @@ final class DateChecks {
     private DateChecks() {}
 
     /** @param nodes how many there are */
-    static List<Check> of(ClusterAccess access, int nodes) {
+    static List<Check> of(ClusterAccess access, int nodes, ClusterState state) {
         Map<String, Instant> shown = new TreeMap<>();
         try (TopicTail tail = access.tail(TopicCatalogue.NODE_HEARTBEATS).fromLast(BEATS_PER_NODE * nodes)) {
             tail.readToEnd(received -> {
@@ -34,17 +38,25 @@ final class DateChecks {
                 }
             });
         }
-        return judged(shown, Instant.now());
+        Set<String> doubted = new HashSet<>();
+        state.plans().hosts().forEach((node, host) -> {
+            if (String.valueOf(host.facts().problem()).startsWith(HostFacts.ITS_CLOCK)) {
+                doubted.add(node);
+            }
+        });
+        return judged(shown, doubted, Instant.now());
     }
 
     /**
      * The date that most of them agree on is right; where two differ, this machine's decides.
      *
      * @param shown the date of each node's newest beat
+     * @param doubted nodes that doubt their own clocks, which have no say
      */
-    static List<Check> judged(Map<String, Instant> shown, Instant here) {
+    static List<Check> judged(Map<String, Instant> shown, Set<String> doubted, Instant here) {
         Map<String, Instant> all = new TreeMap<>(shown);
-        if (shown.size() < 3) {
+        all.keySet().removeAll(doubted);
+        if (all.isEmpty() || shown.size() < 3) {
             all.put(THIS_MACHINE, here);
         }
         Instant most = all.values().stream().sorted().toList().get((all.size() - 1) / 2);

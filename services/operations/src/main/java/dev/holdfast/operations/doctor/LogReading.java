@@ -57,7 +57,7 @@ record LogReading(
         long before = JournalEnd.newestBeat(access);
         List<Check> topics = new ArrayList<>(TopicChecks.of(access));
         topics.addAll(RetentionChecks.of(access, config));
-        topics.addAll(DateChecks.of(access, config.nodes().size()));
+        topics.addAll(DateChecks.of(access, config.nodes().size(), state));
         Map<String, ClockRate> rates = outcome(watch);
         long after = caughtUp(access, before, beats.end());
         return new LogReading(state, beats, newest.age(), failures(access), rates, before, beats.end(), after, topics);

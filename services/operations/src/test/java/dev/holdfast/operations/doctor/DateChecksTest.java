@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DateChecksTest {
@@ -14,7 +15,7 @@ class DateChecksTest {
 
     @Test
     void theMachineWhoseCalendarIsWrongIsNamedWithItsDate() {
-        assertThat(DateChecks.judged(Map.of("a", NOW, "b", NOW.plus(Duration.ofDays(800)), "c", NOW.minusSeconds(2)), NOW))
+        assertThat(DateChecks.judged(Map.of("a", NOW, "b", NOW.plus(Duration.ofDays(800)), "c", NOW.minusSeconds(2)), Set.of(), NOW))
                 .filteredOn(check -> check.verdict() != Verdict.OK)
                 .singleElement()
                 .satisfies(check -> {
@@ -26,7 +27,7 @@ class DateChecksTest {
 
     @Test
     void ofTwoThatDifferTheOneUnlikeThisMachineIsWrong() {
-        assertThat(DateChecks.judged(Map.of("a", Instant.EPOCH, "b", NOW), NOW.plusSeconds(3)))
+        assertThat(DateChecks.judged(Map.of("a", Instant.EPOCH, "b", NOW), Set.of(), NOW.plusSeconds(3)))
                 .extracting(Check::where, Check::verdict)
                 .containsExactlyInAnyOrder(tuple("a", Verdict.FAIL),
                         tuple("b", Verdict.OK));
@@ -34,7 +35,15 @@ class DateChecksTest {
 
     @Test
     void aMinuteApartIsWell() {
-        assertThat(DateChecks.judged(Map.of("a", NOW, "b", NOW.plusSeconds(59), "c", NOW), NOW))
+        assertThat(DateChecks.judged(Map.of("a", NOW, "b", NOW.plusSeconds(59), "c", NOW), Set.of(), NOW))
                 .allMatch(check -> check.verdict() == Verdict.OK);
+    }
+
+    @Test
+    void twoFlatBatteriesDoNotOutvoteTheRightClock() {
+        assertThat(DateChecks.judged(Map.of("a", Instant.EPOCH, "b", Instant.EPOCH, "c", NOW), Set.of("a", "b"), Instant.EPOCH))
+                .filteredOn(check -> check.verdict() == Verdict.FAIL)
+                .extracting(Check::where)
+                .containsExactlyInAnyOrder("a", "b");
     }
 }
