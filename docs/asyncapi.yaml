@@ -2741,7 +2741,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
       x-version: 6
-      x-derived-id: 2117955580
+      x-derived-id: 1599470558
       schema:
         type: record
         name: GuestSpecsValue
@@ -3418,6 +3418,21 @@ components:
                                     - 'null'
                                     - string
                                   doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                  default: null
+                                - name: vhost
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether the host''s kernel carries the packets of its virtio cards on bridges, which
+                                    is faster. That needs KVM. A new machine with KVM gets true. Null: QEMU carries them.'
+                                  default: null
+                                - name: ioThread
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether its virtio and SCSI disks have a thread of their own in QEMU, so that they
+                                    do not hold up its other devices. It counts only with a type from 10.0 on. A new machine
+                                    with KVM gets true. Null: they have none.'
                                   default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
@@ -4265,7 +4280,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.commands-value
       x-version: 6
-      x-derived-id: 1974086974
+      x-derived-id: 1561661670
       schema:
         type: record
         name: GuestCommandsValue
@@ -4955,6 +4970,21 @@ components:
                                     - 'null'
                                     - string
                                   doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                  default: null
+                                - name: vhost
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether the host''s kernel carries the packets of its virtio cards on bridges, which
+                                    is faster. That needs KVM. A new machine with KVM gets true. Null: QEMU carries them.'
+                                  default: null
+                                - name: ioThread
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether its virtio and SCSI disks have a thread of their own in QEMU, so that they
+                                    do not hold up its other devices. It counts only with a type from 10.0 on. A new machine
+                                    with KVM gets true. Null: they have none.'
                                   default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
@@ -6965,7 +6995,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1789503210
+      x-derived-id: 2139936037
       schema:
         type: record
         name: ClusterEventsValue
@@ -8675,6 +8705,22 @@ components:
                                             - 'null'
                                             - string
                                           doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                          default: null
+                                        - name: vhost
+                                          type:
+                                            - 'null'
+                                            - boolean
+                                          doc: 'Whether the host''s kernel carries the packets of its virtio cards on bridges,
+                                            which is faster. That needs KVM. A new machine with KVM gets true. Null: QEMU
+                                            carries them.'
+                                          default: null
+                                        - name: ioThread
+                                          type:
+                                            - 'null'
+                                            - boolean
+                                          doc: 'Whether its virtio and SCSI disks have a thread of their own in QEMU, so that
+                                            they do not hold up its other devices. It counts only with a type from 10.0 on.
+                                            A new machine with KVM gets true. Null: they have none.'
                                           default: null
                                   doc: 'The virtual machine that it is. Null: it is a command.'
                                   default: null
@@ -11530,7 +11576,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1839644475
+      x-derived-id: 1227856194
       schema:
         type: record
         name: ClusterStateValue
@@ -14139,6 +14185,21 @@ components:
                                     - string
                                   doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
                                   default: null
+                                - name: vhost
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether the host''s kernel carries the packets of its virtio cards on bridges, which
+                                    is faster. That needs KVM. A new machine with KVM gets true. Null: QEMU carries them.'
+                                  default: null
+                                - name: ioThread
+                                  type:
+                                    - 'null'
+                                    - boolean
+                                  doc: 'Whether its virtio and SCSI disks have a thread of their own in QEMU, so that they
+                                    do not hold up its other devices. It counts only with a type from 10.0 on. A new machine
+                                    with KVM gets true. Null: they have none.'
+                                  default: null
                           doc: 'The virtual machine that it is. Null: it is a command.'
                           default: null
                         - name: backup
@@ -15606,7 +15667,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1437855666
+      x-derived-id: 1888444730
       schema:
         type: record
         name: AuditJournalValue
@@ -17404,6 +17465,22 @@ components:
                                                   - 'null'
                                                   - string
                                                 doc: 'Its SMBIOS serial number, 1 to 64 ASCII characters. Null: none.'
+                                                default: null
+                                              - name: vhost
+                                                type:
+                                                  - 'null'
+                                                  - boolean
+                                                doc: 'Whether the host''s kernel carries the packets of its virtio cards on
+                                                  bridges, which is faster. That needs KVM. A new machine with KVM gets true.
+                                                  Null: QEMU carries them.'
+                                                default: null
+                                              - name: ioThread
+                                                type:
+                                                  - 'null'
+                                                  - boolean
+                                                doc: 'Whether its virtio and SCSI disks have a thread of their own in QEMU,
+                                                  so that they do not hold up its other devices. It counts only with a type
+                                                  from 10.0 on. A new machine with KVM gets true. Null: they have none.'
                                                 default: null
                                         doc: 'The virtual machine that it is. Null: it is a command.'
                                         default: null

@@ -24,10 +24,13 @@ import java.util.List;
  * @param secureBoot   whether its firmware boots only what is signed
  * @param uuid         of its SMBIOS; {@code null}: it has none, and no generation id
  * @param serial       of its SMBIOS; {@code null} for none
+ * @param vhost        whether the host's kernel carries the packets of its virtio cards; {@code null}: it does not
+ * @param ioThread     whether its virtio and SCSI disks have a thread apart from QEMU's main one; {@code null}: they have not
  */
 public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, Firmware firmware, List<MachineDisk> disks,
                           List<MachineNetwork> network, boolean agent, HardwareClock clock, Accelerator accelerator,
-                          boolean freeze, Os os, boolean tpm, boolean secureBoot, String uuid, String serial)
+                          boolean freeze, Os os, boolean tpm, boolean secureBoot, String uuid, String serial, Boolean vhost,
+                          Boolean ioThread)
         implements Buildable<MachineSpec> {
 
     /** Stands for the best model that all nodes have, until that is chosen. A machine that is declared with it gets {@code host}. */

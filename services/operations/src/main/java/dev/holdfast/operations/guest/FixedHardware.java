@@ -3,6 +3,7 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
@@ -39,7 +40,8 @@ public final class FixedHardware {
                 .toList();
         GuestSpec withCpu = ProcessorChoice.declared(
                 spec, ProcessorChoice.ofFile(spec, before, state.nodes().values()), state, context::say);
-        GuestSpec fixed = of(withCpu, before, hosts);
+        GuestSpec fixed =
+                of(state.hasRules(RulesVersion.V4) ? withFastDevices(withCpu, before) : withCpu, before, hosts);
         return fixed.equals(withCpu) || context.operator().canDeclare(fixed) ? fixed : withCpu;
     }
 
@@ -53,6 +55,20 @@ public final class FixedHardware {
             return spec.with(GuestSpec::machine, made(machine, commonType(hosts)));
         }
         return old.uuid() == null ? spec : spec.with(GuestSpec::machine, kept(machine, old));
+    }
+
+    /** A new machine gets vhost and an I/O thread. One that is there keeps what it has: a change would wait for its next start. */
+    static GuestSpec withFastDevices(GuestSpec spec, GuestSpec before) {
+        MachineSpec machine = spec.machine();
+        if (machine == null) {
+            return spec;
+        }
+        MachineSpec old = before == null ? null : before.machine();
+        Boolean usual = machine.accelerator() == MachineSpec.Accelerator.KVM ? Boolean.TRUE : null;
+        return spec.with(
+                GuestSpec::machine,
+                machine.with(MachineSpec::vhost, either(machine.vhost(), old == null ? usual : old.vhost()))
+                        .with(MachineSpec::ioThread, either(machine.ioThread(), old == null ? usual : old.ioThread())));
     }
 
     /** A copy that runs beside its original is another machine. Its disks keep their numbers: it mounts by them. */
@@ -128,7 +144,7 @@ public final class FixedHardware {
                         .toHexDigits(UUID.randomUUID().getLeastSignificantBits(), SERIAL_DIGITS);
     }
 
-    private static String either(String given, String otherwise) {
+    private static <T> T either(T given, T otherwise) {
         return given == null ? otherwise : given;
     }
 }

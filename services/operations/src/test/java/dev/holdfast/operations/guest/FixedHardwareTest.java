@@ -70,4 +70,16 @@ class FixedHardwareTest {
         return SmallCluster.spec("{name: vm, port: 80, probe: {kind: http}, machine: {%s memory: 1GiB, disks: [%s]}}"
                 .formatted(more, disks));
     }
+
+    @Test
+    void onlyANewMachineGetsVhostAndAnIoThreadAndItsFileKeepsThem() {
+        GuestSpec fast = FixedHardware.withFastDevices(FILE, null);
+        assertThat(List.of(fast.machine().vhost(), fast.machine().ioThread())).containsOnly(true);
+        assertThat(FixedHardware.withFastDevices(FILE, fast)).isEqualTo(fast);
+        assertThat(FixedHardware.withFastDevices(FILE, FILE)).isEqualTo(FILE);
+        assertThat(FixedHardware.withFastDevices(file("vhost: false,", "{file: a.raw}"), fast)
+                        .machine()
+                        .vhost())
+                .isFalse();
+    }
 }

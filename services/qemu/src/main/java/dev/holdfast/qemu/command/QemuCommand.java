@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -37,6 +38,9 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     /** Slots of network cards: Linux names them by these, whatever else is added to the machine. */
     static final int FIRST_CARD_SLOT = 0x12;
 
+    /** On a node without it, QEMU carries the packets. The machine sees no difference. */
+    static final Path VHOST = Path.of("/dev/vhost-net");
+
     static final Path ANY_VOLUME = Path.of("/volume");
 
     /**
@@ -55,6 +59,13 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     List<String> arguments() {
         List<String> all = new ArrayList<>(alike());
+        if (hasVhost() && Files.exists(VHOST)) {
+            all.replaceAll(argument -> argument.startsWith("tap,id=net") ? argument + ",vhost=on" : argument);
+        }
+        if (hasIoThread()) {
+            all.addAll(List.of("-object", "iothread,id=disks"));
+            all.addAll(List.of("-global", "virtio-blk-pci.iothread=disks", "-global", "virtio-scsi-pci.iothread=disks"));
+        }
         all.addAll(List.of("-qmp", server("unix:", here.sockets().copies())));
         all.addAll(List.of("-qmp", server("unix:", here.sockets().mirror())));
         all.addAll(disks().locking());
@@ -181,7 +192,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
                     ? "user,id=net%d,%s".formatted(i, forwarded(card))
                     : "tap,id=net%d,ifname=%s,script=no,downscript=no".formatted(i, here.taps().get(i))));
             String model = switch (card.model()) {
-                case VIRTIO -> "virtio-net-pci" + hostMtu(card);
+                case VIRTIO -> "virtio-net-pci" + hostMtu(card) + queueReset(card);
                 case E1000E -> "e1000e";
                 case E1000 -> "e1000";
             };
@@ -189,6 +200,26 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
             all.addAll(List.of("-device", "%s,netdev=net%d,mac=%s,addr=0x%x,romfile="
                     .formatted(model, i, card.mac() == null ? mac(guest, i) : card.mac(), FIRST_CARD_SLOT + i)));
         }
+    }
+
+    /**
+     * QEMU 7.2 aborts when a mirror is put below a disk that has one ("qemu_mutex_unlock_impl: Operation not permitted"). QEMU 10 no
+     * longer has that lock, and no older one starts a machine of its types.
+     */
+    private boolean hasIoThread() {
+        return Boolean.TRUE.equals(machine.ioThread()) && here.type().matches(".*-\\d\\d\\..*");
+    }
+
+    private boolean hasVhost() {
+        return Boolean.TRUE.equals(machine.vhost()) && !isEmulated();
+    }
+
+    /**
+     * Types from 7.2 on offer this feature, and the vhost of Linux has it only from 6.2 on. A machine that had accepted it could not
+     * migrate to a host with an older kernel.
+     */
+    private String queueReset(MachineNetwork card) {
+        return hasVhost() && card.bridge() != null && here.type().matches(".*-(7\\.2|[89]\\.|\\d\\d\\.).*") ? ",queue_reset=off" : "";
     }
 
     /** Nothing for the usual one. */

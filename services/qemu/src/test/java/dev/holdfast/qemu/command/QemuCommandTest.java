@@ -140,4 +140,19 @@ class QemuCommandTest {
                 Path.of("/usr/bin/qemu-system-x86_64"), "pc-q35-7.2", Path.of(volume), "10.0.0.7",
                 new MachineSockets(Path.of("/run/vm")), firmware, Map.of(0, "tap0")), Set.of(), Map.of("br0", mtu), null);
     }
+
+    @Test
+    void vhostMakesAnotherCardAndAnOldTypeGetsNoIoThread() {
+        MachineSpec plain = MachineSpec.builder()
+                .set(MachineSpec::memoryBytes, 4L << 30)
+                .set(MachineSpec::disks, List.of(SYSTEM))
+                .set(MachineSpec::network, List.of(MachineNetwork.builder().set(MachineNetwork::bridge, "br0").build()))
+                .build();
+
+        assertThat(command(plain.with(MachineSpec::vhost, true), "/srv/shop", null, 1500).devices())
+                .anyMatch(argument -> argument.startsWith("virtio-net-pci,queue_reset=off,"))
+                .as("a node may lack vhost")
+                .noneMatch(argument -> argument.contains("vhost"));
+        assertThat(command(plain.with(MachineSpec::ioThread, true), "/srv/shop", null)).isEqualTo(command(plain, "/srv/shop", null));
+    }
 }
