@@ -2486,7 +2486,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.settings-value
       x-version: 5
-      x-derived-id: 2028919718
+      x-derived-id: 1240296843
       schema:
         type: record
         name: ClusterSettingsValue
@@ -2683,6 +2683,23 @@ components:
                     type: boolean
                     doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
                     default: false
+                  - name: guestless
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: GuestlessVoter
+                        doc: A voter that runs no guests and gets no replicas. It votes, testifies and is fenced as any other.
+                        fields:
+                          - name: name
+                            type: string
+                            doc: Name of the voter.
+                          - name: mayLead
+                            type: boolean
+                            doc: Whether its machine was measured to be fast enough for the leading roles.
+                    doc: 'The voters without guests: fewer than half of the voters. An entry changes only when that machine
+                      is replaced.'
+                    default: []
               - type: record
                 name: RegisteredSchemas
                 doc: 'The schemas in force, under the key "schemas": of each subject the newest one named here is written.
@@ -6995,7 +7012,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 2139936037
+      x-derived-id: 1427593125
       schema:
         type: record
         name: ClusterEventsValue
@@ -7350,6 +7367,24 @@ components:
                                   type: boolean
                                   doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
                                   default: false
+                                - name: guestless
+                                  type:
+                                    type: array
+                                    items:
+                                      type: record
+                                      name: GuestlessVoter
+                                      doc: A voter that runs no guests and gets no replicas. It votes, testifies and is fenced
+                                        as any other.
+                                      fields:
+                                        - name: name
+                                          type: string
+                                          doc: Name of the voter.
+                                        - name: mayLead
+                                          type: boolean
+                                          doc: Whether its machine was measured to be fast enough for the leading roles.
+                                  doc: 'The voters without guests: fewer than half of the voters. An entry changes only when
+                                    that machine is replaced.'
+                                  default: []
                             doc: The settings.
                       - type: record
                         name: SettingsRefused
@@ -11576,7 +11611,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1227856194
+      x-derived-id: 1495422525
       schema:
         type: record
         name: ClusterStateValue
@@ -11788,6 +11823,24 @@ components:
                             type: boolean
                             doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
                             default: false
+                          - name: guestless
+                            type:
+                              type: array
+                              items:
+                                type: record
+                                name: GuestlessVoter
+                                doc: A voter that runs no guests and gets no replicas. It votes, testifies and is fenced as
+                                  any other.
+                                fields:
+                                  - name: name
+                                    type: string
+                                    doc: Name of the voter.
+                                  - name: mayLead
+                                    type: boolean
+                                    doc: Whether its machine was measured to be fast enough for the leading roles.
+                            doc: 'The voters without guests: fewer than half of the voters. An entry changes only when that
+                              machine is replaced.'
+                            default: []
                     doc: 'The settings in force. Null: none were read yet.'
                     default: null
                   - name: suspended
@@ -15662,12 +15715,19 @@ components:
                             default: []
                     doc: 'Which of its volumes can be trusted. Null: all.'
                     default: null
+                  - name: guestless
+                    type:
+                      type: array
+                      items: string
+                    doc: Names of the voters without guests, as in the settings. They are no targets, whatever its specification
+                      says.
+                    default: []
             doc: 'What is said: one of the records this topic carries.'
     audit.journal-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1888444730
+      x-derived-id: 1613038523
       schema:
         type: record
         name: AuditJournalValue
@@ -16081,6 +16141,24 @@ components:
                                         type: boolean
                                         doc: Whether heartbeats name a lease of a year. Only the command Disarm sets it.
                                         default: false
+                                      - name: guestless
+                                        type:
+                                          type: array
+                                          items:
+                                            type: record
+                                            name: GuestlessVoter
+                                            doc: A voter that runs no guests and gets no replicas. It votes, testifies and
+                                              is fenced as any other.
+                                            fields:
+                                              - name: name
+                                                type: string
+                                                doc: Name of the voter.
+                                              - name: mayLead
+                                                type: boolean
+                                                doc: Whether its machine was measured to be fast enough for the leading roles.
+                                        doc: 'The voters without guests: fewer than half of the voters. An entry changes only
+                                          when that machine is replaced.'
+                                        default: []
                                   doc: The settings.
                             - type: record
                               name: SettingsRefused

@@ -105,4 +105,32 @@ class JoiningIT {
     private String refusal(String line) {
         return lab.start("b", line).await(1);
     }
+
+    @Test
+    void aSmallMachineOnlyVotesStaysSoWhenReplacedAndBecomesAFullNode() {
+        lab.install(LabMachines.PACKAGE, "a", "b", "c");
+        lab.run("c", "rm -f /usr/bin/qemu-*");
+        LabProcess create = lab.start("a", "holdfast create clinic --profile fast");
+        String join = create.awaitOutput(LabMachines.JOIN);
+        LabProcess small = lab.start("c", join + " --no-guests");
+        small.awaitOutput("Waiting for 1 more");
+        assertThat(refusal(join + " --no-guests")).contains("c joined so already");
+        lab.run("b", join);
+        assertThat(small.await(0)).containsPattern("Node c only votes, and is (fast enough|too slow) to lead");
+        create.await(0);
+        LabGuest guest = new LabGuest(lab);
+        guest.add();
+        assertThat(lab.run("c", "holdfast status")).containsPattern("c +live, only votes");
+        assertThat(lab.run("c", "ls /var/lib/holdfast/c/volumes")).doesNotContain("web");
+
+        burnAndReplace("c", "a");
+        assertThat(lab.run("c", "holdfast status")).containsPattern("c +live, only votes");
+
+        lab.run("c", "systemctl disable --now holdfast@c && mv -T /var/lib/holdfast /var/lib/holdfast.old");
+        lab.run("a", "until holdfast fence confirm c; do sleep 2; done");
+        lab.pair("a", "holdfast invite", "--replace c --with-guests", "c");
+        guest.replicate("a");
+        assertThat(lab.run("c", "ls /var/lib/holdfast/c/volumes")).contains("web");
+        lab.run("b", "holdfast replay");
+    }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.host.process.SearchPath;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Assumptions;
 
@@ -61,6 +63,13 @@ final class MachineUnderLoad implements AutoCloseable {
      * @param interval from snapshot to snapshot
      */
     static MachineUnderLoad start(String name, Duration interval) throws IOException {
+        return start(name, interval, List.of(), _ -> {});
+    }
+
+    /** @param beforeStart gets the nodes once their disks are mounted */
+    static MachineUnderLoad start(
+            String name, Duration interval, List<GuestlessVoter> guestless, Consumer<LocalMachines> beforeStart)
+            throws IOException {
         DemoGuest kind = DemoGuest.ofKind("vm").orElseThrow().synchronous().named(name);
         Optional<String> missing = kind.missing();
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse("") + "; infra/ci/prepare installs it");
@@ -69,11 +78,13 @@ final class MachineUnderLoad implements AutoCloseable {
 
         Path folder = Files.createDirectories(
                 Path.of("target", "e2e", "power-" + System.nanoTime()).toAbsolutePath());
-        NodePower power = SharedMachines.like(BLUEPRINT, folder).power();
+        Blueprint blueprint = BLUEPRINT.withGuestless(guestless);
+        LocalMachines machines = SharedMachines.like(blueprint, folder);
         for (String node : NODES) {
-            power.mount(node, node.equals("a") ? LoopFileSystem.Type.EXT4 : LoopFileSystem.Type.XFS);
+            machines.power().mount(node, node.equals("a") ? LoopFileSystem.Type.EXT4 : LoopFileSystem.Type.XFS);
         }
-        MachineUnderLoad machine = new MachineUnderLoad(TestCluster.withoutGuests(name, BLUEPRINT), kind);
+        beforeStart.accept(machines);
+        MachineUnderLoad machine = new MachineUnderLoad(TestCluster.withoutGuests(name, blueprint), kind);
         try {
             machine.add(interval);
             return machine;
@@ -100,15 +111,16 @@ final class MachineUnderLoad implements AutoCloseable {
 
     private static ClusterSettings withShortColdStart(ClusterSettings now) {
         return new ClusterSettings(
-                now.version() + 1,
-                now.clusterId(),
-                now.heartbeatTopicId(),
-                now.voters(),
-                now.timing(),
-                Duration.ofSeconds(1),
-                now.suspectRounds(),
-                "tester",
-                "a short wait at a cold start");
+                        now.version() + 1,
+                        now.clusterId(),
+                        now.heartbeatTopicId(),
+                        now.voters(),
+                        now.timing(),
+                        Duration.ofSeconds(1),
+                        now.suspectRounds(),
+                        "tester",
+                        "a short wait at a cold start")
+                .withGuestless(now.guestless());
     }
 
     TestCluster cluster() {

@@ -532,7 +532,7 @@ final class TestCluster implements AutoCloseable {
     void awaitReplicated() {
         await("every other node holds a fresh replica", Duration.ofSeconds(90), () -> guest().filter(guest ->
                 guest.phase() instanceof GuestPhase.Running running
-                        && machines.config().nodes().stream()
+                        && machines.config().nodesForGuests().stream()
                                 .filter(node -> !node.equals(running.runner().node()))
                                 .allMatch(node -> guest.replicas().containsKey(node)
                                         && guest.replicas().get(node).epoch() == running.runner().epoch()))

@@ -6,10 +6,13 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.NodeSecrets;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.messaging.security.ReloadingTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -43,10 +46,17 @@ public final class BrokerProperties {
             secure(properties, folder.secrets());
         }
         properties.setProperty("controller.quorum.bootstrap.servers", controllers(config.cluster()));
-        int place = Math.max(0, config.cluster().voters().indexOf(config.node()));
+        int place = Math.max(0, slowFirst(config.cluster()).indexOf(config.node()));
         properties.setProperty(
                 FETCH_TIMEOUT, Integer.toString(Integer.parseInt(properties.getProperty(FETCH_TIMEOUT)) + place * FETCH_STEP_MS));
         return properties;
+    }
+
+    /** A voter that is too slow to lead stands first, so that another one wins. */
+    private static List<String> slowFirst(ClusterConfig cluster) {
+        return cluster.voters().stream()
+                .sorted(Comparator.comparing(voter -> GuestlessVoter.find(cluster.guestless(), voter).map(GuestlessVoter::mayLead).orElse(true)))
+                .toList();
     }
 
     private static Properties shared() {

@@ -6,6 +6,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.core.node.GuestlessVoter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,5 +37,23 @@ class BrokerPropertiesTest {
         return Integer.parseInt(
                 BrokerProperties.of(new NodeConfig(cluster, node), new ClusterFolder(Path.of("unused")).node(node))
                         .getProperty(setting));
+    }
+
+    @Test
+    void aVoterThatIsTooSlowToLeadStandsFirstAndSoLosesTheElection() {
+        ClusterConfig cluster = new ClusterConfig(
+                        "test",
+                        "AAAAAAAAAAAAAAAAAAAAAA",
+                        new Net("127.77"),
+                        List.of("a", "b", "c"),
+                        "fast",
+                        Optional.empty(),
+                        Optional.empty())
+                .withGuestless(List.of(new GuestlessVoter("c", false)));
+
+        assertThat(List.of("c", "a", "b"))
+                .map(node -> number(cluster, node, "controller.quorum.fetch.timeout.ms"))
+                .doesNotHaveDuplicates()
+                .isSorted();
     }
 }

@@ -143,9 +143,8 @@ public final class ReadinessWatch implements AutoCloseable {
         if (!hasJoined()) {
             return;
         }
-        List<GuestState> allowed = guests.get().stream()
-                .filter(guest -> guest.spec().allows(node.node()))
-                .toList();
+        List<GuestState> allowed =
+                guests.get().stream().filter(guest -> guest.allows(node.node())).toList();
         Map<String, GuestSpec> specs = allowed.stream().collect(Collectors.toMap(GuestState::name, GuestState::spec));
         boolean wasRefused = hasNewRefusal(allowed);
         if (wasRefused) {

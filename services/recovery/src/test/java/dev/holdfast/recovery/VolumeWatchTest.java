@@ -219,7 +219,8 @@ class VolumeWatchTest {
                 null,
                 Map.of(),
                 null,
-                volumes);
+                volumes,
+                List.of());
     }
 
     private void givenARunOf(GuestSpec guest) {

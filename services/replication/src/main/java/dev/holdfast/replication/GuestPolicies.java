@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** How each guest of the cluster is replicated, as far as this node knows. */
 final class GuestPolicies {
@@ -36,9 +37,11 @@ final class GuestPolicies {
 
     /** By the newest specification, not that of the start: placement counts on a change at once. */
     List<String> targets(String guest) {
-        ReplicationPolicy policy =
-                specified(guest).orElseGet(() -> started.getOrDefault(guest, ReplicationPolicy.DEFAULT));
-        return peers.stream().filter(policy::isTarget).toList();
+        Optional<GuestState> state = known.apply(guest);
+        Predicate<String> isTarget = state.isPresent()
+                ? state.get()::isTarget
+                : started.getOrDefault(guest, ReplicationPolicy.DEFAULT)::isTarget;
+        return peers.stream().filter(isTarget).toList();
     }
 
     private Optional<ReplicationPolicy> specified(String guest) {

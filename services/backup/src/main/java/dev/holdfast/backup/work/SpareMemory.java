@@ -20,7 +20,7 @@ final class SpareMemory {
         long unplaced = 0;
         Map<String, Long> byNode = new HashMap<>();
         for (GuestState guest : guests) {
-            if (!guest.isWanted() || !guest.spec().allows(node)) {
+            if (!guest.isWanted() || !guest.allows(node)) {
                 continue;
             }
             if (!(guest.phase() instanceof GuestPhase.Running running)) {

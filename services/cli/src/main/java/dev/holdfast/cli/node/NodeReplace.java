@@ -2,9 +2,11 @@ package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.ChangingVerb;
+import dev.holdfast.setup.node.GuestsWish;
 import dev.holdfast.setup.node.NodeReplacement;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Has another machine take the place of one that is lost. */
@@ -23,9 +25,19 @@ final class NodeReplace extends ChangingVerb {
     @Parameters(paramLabel = "NODE", description = "The node whose machine is lost.")
     private String node;
 
+    @Option(names = "--no-guests", description = "The new machine only votes. Default: as the machine before it")
+    private boolean noGuests;
+
+    @Option(names = "--with-guests", description = "The new machine takes guests, also if the one before it only voted.")
+    private boolean withGuests;
+
+    /** 'invite' gives it after it has measured the machine. */
+    @Option(names = "--may-lead", hidden = true, description = "The new machine, which only votes, is fast enough to lead.")
+    private boolean mayLead;
+
     @Override
     public Integer call() {
-        NodeReplacement replacement = new NodeReplacement(data(), config(), knownNode(node));
+        NodeReplacement replacement = new NodeReplacement(data(), config(), knownNode(node), GuestsWish.of(noGuests, withGuests), mayLead);
         return operate(administratorAccess(), change, context -> {
             NodeReplacement.Result result = replacement.run(context, plan -> costs().warn(context.access(), plan));
             return done(

@@ -5,6 +5,7 @@ import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.node.MachineFolders;
 import dev.holdfast.view.ExitCode;
@@ -12,6 +13,7 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Wording;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,9 @@ public final class InitCommand extends Verb implements TopCommand {
             description = "Turn on access control: create certificates and passwords. The brokers then require a login.")
     private boolean secure;
 
+    @Option(names = "--no-guests", paramLabel = "NODE", description = "A node that only votes. It is not measured, so it does not lead.")
+    private List<String> noGuests = new ArrayList<>();
+
     @Override
     public Integer call() {
         ClusterFolder folder = new ClusterFolder(newData());
@@ -62,7 +67,8 @@ public final class InitCommand extends Verb implements TopCommand {
         ClusterConfig config = MachineFolders.create(
                 folder,
                 new Blueprint(name, List.copyOf(byNode.keySet()), options.profile, Optional.ofNullable(registryUrl),
-                        Optional.ofNullable(options.dataset), secure),
+                        Optional.ofNullable(options.dataset), secure,
+                        noGuests.stream().sorted().map(node -> new GuestlessVoter(node, false)).toList()),
                 byNode,
                 Optional.ofNullable(options.domain));
         screen().result(

@@ -10,6 +10,7 @@ import dev.holdfast.setup.join.Joiner;
 import dev.holdfast.setup.join.LocalMachine;
 import dev.holdfast.setup.join.LocalNetwork;
 import dev.holdfast.setup.join.Systemd;
+import dev.holdfast.setup.node.GuestsWish;
 import dev.holdfast.setup.pairing.Invitation;
 import dev.holdfast.setup.pairing.JoinCode;
 import dev.holdfast.view.Failure;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  ./holdfast join 10.0.0.1 CODE",
+            "  ./holdfast join 10.0.0.1 CODE --no-guests      a small machine beside two servers, which only votes",
             "  ./holdfast join 10.0.0.1 CODE --replace b      replace the lost machine of node b",
         })
 public final class JoinCommand extends Verb implements TopCommand {
@@ -50,6 +52,12 @@ public final class JoinCommand extends Verb implements TopCommand {
     @Option(names = "--replace", paramLabel = "NODE", description = "Replace this node's lost machine, at the same address.")
     private String replace;
 
+    @Option(names = "--no-guests", description = "Only vote: run no guests and hold no replicas. The machine needs no pool and no QEMU.")
+    private boolean noGuests;
+
+    @Option(names = "--with-guests", description = "With --replace: take guests, also if the machine before this one only voted.")
+    private boolean withGuests;
+
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
@@ -63,6 +71,11 @@ public final class JoinCommand extends Verb implements TopCommand {
         if (node != null && replace != null) {
             throw Failure.badInput("--node " + node + ": a replacement keeps the name " + replace + ". Leave --node out");
         }
+        GuestsWish wish = GuestsWish.of(noGuests, withGuests);
+        if (wish != GuestsWish.UNSAID && NodeHere.find().isPresent()) {
+            throw Failure.badInput("this machine has a node already. Whether a node takes guests changes only when its machine is "
+                    + "replaced: see 'Make it a full node' in the manual's nodes.md");
+        }
         JoinCode parsed = JoinCode.parse(code.equals(List.of("-")) ? Objects.requireNonNullElse(IO.readln(), "") : String.join("", code));
         Systemd.requireUnit();
         if (ClosingStage.of(UnitFolder.FOLDER) != ClosingStage.NONE) {
@@ -71,7 +84,7 @@ public final class JoinCommand extends Verb implements TopCommand {
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);
-            Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address), here);
+            Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address).with(wish), here);
             return done(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
         }
     }

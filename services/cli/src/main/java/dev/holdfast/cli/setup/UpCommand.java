@@ -8,6 +8,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.Blueprint;
@@ -68,6 +69,9 @@ public final class UpCommand extends Verb implements TopCommand {
             names = "--secure",
             description = "Create the new cluster with access control: certificates and passwords. The brokers then require a login.")
     private boolean secure;
+
+    @Option(names = "--no-guests", paramLabel = "NODE", description = "A node of a new cluster that only votes, and does not lead.")
+    private List<String> noGuests;
 
     @Option(
             names = "--heap",
@@ -134,7 +138,8 @@ public final class UpCommand extends Verb implements TopCommand {
             Blueprint plain = Blueprint.of(nodes == null ? 3 : nodes, profile == null ? "default" : profile);
             LocalCluster.create(data, new Blueprint(
                     name == null ? plain.name() : name, plain.nodes(), plain.profile(), Optional.ofNullable(registryUrl),
-                    Optional.ofNullable(dataset), secure));
+                    Optional.ofNullable(dataset), secure,
+                    noGuests == null ? List.of() : noGuests.stream().sorted().map(node -> new GuestlessVoter(node, false)).toList()));
             screen().progress("made a new cluster in " + data.toAbsolutePath().normalize());
         }
     }
@@ -146,6 +151,7 @@ public final class UpCommand extends Verb implements TopCommand {
         refuse("--profile", profile, config.profile());
         refuse("--registry-url", registryUrl, config.registryUrl().orElse(null));
         refuse("--dataset", dataset, config.dataset().orElse(null));
+        refuse("--no-guests", noGuests == null ? null : noGuests.stream().sorted().toList(), GuestlessVoter.names(config.guestless()));
         if (secure && !config.secure()) {
             throw Failure.badInput("--secure: the cluster in " + data() + " has no access control. "
                     + "Turn it on with './holdfast security enable', leave the option out, or choose another folder with --data");

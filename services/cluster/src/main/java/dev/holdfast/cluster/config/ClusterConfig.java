@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.config;
 
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.NonVoter;
 import java.net.URI;
 import java.util.HashSet;
@@ -28,10 +29,11 @@ import java.util.stream.Stream;
  * @param secure      whether the brokers ask everybody who they are, and nodes sign what they write; never taken back
  * @param domain      makes the nodes' host names those of this cluster alone; fixed at init. Empty in most clusters
  * @param reservesMemory whether its hosts keep memory from virtual machines; not in clusters that were made before 0.4
+ * @param guestless   the voters that run no guests; the settings in force have the last word
  */
 public record ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, List<NonVoter> nonVoters,
         String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure, Optional<String> domain,
-        boolean reservesMemory) {
+        boolean reservesMemory, List<GuestlessVoter> guestless) {
     /** Stands for the node's name in the dataset. */
     public static final String NODE = "{node}";
     /** Names of the timing profiles. */
@@ -68,6 +70,9 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         InvalidConfig.require(domain.isEmpty() || LABEL.matcher(domain.get()).matches(), "domain", domain.orElse(null),
                 "must be at most 30 small letters, digits and dashes, begin with a letter and not end in a dash");
         requireEveryAddress(reach, voters);
+        Optional<String> broken = GuestlessVoter.brokenRule(guestless, voters);
+        InvalidConfig.require(broken.isEmpty(), "noGuests", GuestlessVoter.names(guestless), broken.orElse(""));
+        guestless = List.copyOf(guestless);
         voters = List.copyOf(voters);
         nonVoters = List.copyOf(nonVoters);
     }
@@ -75,22 +80,36 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     /** A cluster to which no node was added, and without access control. */
     public ClusterConfig(String name, String clusterId, Reach reach, List<String> voters, String profile,
             Optional<URI> registryUrl, Optional<String> dataset) {
-        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false, Optional.empty(), false);
+        this(name, clusterId, reach, voters, List.of(), profile, registryUrl, dataset, false, Optional.empty(), false, List.of());
     }
 
     /** The same as a new cluster is made. */
     public ClusterConfig reservingMemory() {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, domain, true);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, domain, true, guestless);
     }
 
     /** The same with access control, or without. */
     public ClusterConfig secured(boolean wanted) {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted, domain, reservesMemory);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, wanted, domain, reservesMemory, guestless);
     }
 
     /** The same with that domain, or without one. Only for a cluster that is being made. */
     public ClusterConfig inDomain(Optional<String> wanted) {
-        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, wanted, reservesMemory);
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, wanted, reservesMemory, guestless);
+    }
+
+    /** The same with these voters without guests. */
+    public ClusterConfig withGuestless(List<GuestlessVoter> others) {
+        return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, domain, reservesMemory, others);
+    }
+
+    public boolean isGuestless(String node) {
+        return GuestlessVoter.find(guestless, node).isPresent();
+    }
+
+    /** Names of the nodes that may hold guests and their replicas. */
+    public List<String> nodesForGuests() {
+        return nodes().stream().filter(node -> !isGuestless(node)).toList();
     }
 
     /** Names of all nodes: the voters, then the others. */
@@ -127,7 +146,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster with these nodes beside its voters. */
     public ClusterConfig with(List<NonVoter> others) {
-        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory);
+        return new ClusterConfig(name, clusterId, reach, voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory, guestless);
     }
 
     /**
@@ -146,12 +165,12 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         byNode.keySet().retainAll(voters);
         List<NonVoter> others = nonVoters.stream().map(node -> node.at(all.byNode().get(node.name()))).toList();
         return new ClusterConfig(
-                name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory);
+                name, clusterId, new Addresses(byNode), voters, others, profile, registryUrl, dataset, secure, domain, reservesMemory, guestless);
     }
 
-    /** The ZFS dataset of a node's volumes; empty if it keeps them as directories. */
+    /** The ZFS dataset of a node's volumes; empty if it keeps them as directories, or has no guests. */
     public Optional<String> datasetOf(String node) {
-        return dataset.map(text -> text.replace(NODE, node));
+        return dataset.filter(_ -> !isGuestless(node)).map(text -> text.replace(NODE, node));
     }
 
     /** Host name under which a node is known to Kafka and to the other nodes. */
@@ -222,7 +241,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
 
     /** The same cluster in another part of the loopback network, for when its ports are taken at start. */
     public ClusterConfig inNet(Net other) {
-        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure, domain, reservesMemory);
+        return new ClusterConfig(name, clusterId, other, voters, nonVoters, profile, registryUrl, dataset, secure, domain, reservesMemory, guestless);
     }
 
     private static void requireEveryAddress(Reach reach, List<String> voters) {

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.config;
 
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.spec.yaml.Problems;
@@ -19,13 +20,14 @@ import java.util.Optional;
 /** Reads and writes cluster.yaml and node.yaml; node.yaml is cluster.yaml plus what is the node's own. */
 public final class ConfigFile {
     private static final String NON_VOTERS = "nonVoters";
+    private static final String NO_GUESTS = "noGuests";
     private static final String ALLOWED_PROGRAMS = "allowedPrograms";
     private static final String WATCHDOG = "watchdog";
     private static final String DISK_WARNS_AT = "diskWarnsAt";
     private static final String RESERVE_MEMORY = "reserveMemory";
     private static final List<String> CLUSTER_FIELDS = List.of(
             "name", "clusterId", "net", Addresses.FIELD, "nodes", NON_VOTERS, "profile", "registryUrl", "dataset",
-            "secure", "domain", RESERVE_MEMORY);
+            "secure", "domain", RESERVE_MEMORY, NO_GUESTS);
 
     private ConfigFile() {
     }
@@ -136,7 +138,8 @@ public final class ConfigFile {
                 fields.lacks(NON_VOTERS) ? List.of() : fields.sections(NON_VOTERS).stream().map(ConfigFile::nonVoter).toList(),
                 text(fields, "profile"), Optional.ofNullable(text(fields, "registryUrl")).map(ConfigFile::url),
                 Optional.ofNullable(text(fields, "dataset")), !fields.lacks("secure") && fields.flag("secure", false),
-                Optional.ofNullable(text(fields, "domain")), !fields.lacks(RESERVE_MEMORY) && fields.flag(RESERVE_MEMORY, false));
+                Optional.ofNullable(text(fields, "domain")), !fields.lacks(RESERVE_MEMORY) && fields.flag(RESERVE_MEMORY, false),
+                fields.lacks(NO_GUESTS) ? List.of() : fields.sections(NO_GUESTS).stream().map(ConfigFile::guestless).toList());
     }
 
     private static Reach reach(YamlSection fields) {
@@ -177,6 +180,18 @@ public final class ConfigFile {
         }
     }
 
+    private static GuestlessVoter guestless(YamlSection fields) {
+        fields.require("name", "each must have the name of a voter");
+        return new GuestlessVoter(fields.text("name", null), !fields.lacks("mayLead") && fields.flag("mayLead", false));
+    }
+
+    private static Map<String, Object> fields(GuestlessVoter voter) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", voter.name());
+        fields.put("mayLead", voter.mayLead());
+        return fields;
+    }
+
     private static Map<String, Object> fields(NonVoter node) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", node.name());
@@ -198,6 +213,9 @@ public final class ConfigFile {
         fields.put("nodes", config.voters());
         if (!config.nonVoters().isEmpty()) {
             fields.put(NON_VOTERS, config.nonVoters().stream().map(ConfigFile::fields).toList());
+        }
+        if (!config.guestless().isEmpty()) {
+            fields.put(NO_GUESTS, config.guestless().stream().map(ConfigFile::fields).toList());
         }
         fields.put("profile", config.profile());
         config.registryUrl().ifPresent(url -> fields.put("registryUrl", url.toString()));

@@ -51,7 +51,7 @@ final class GuestQuestions {
         String from = ((GuestPhase.Running) guest.phase()).runner().node();
         List<Question.Choice> choices = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
-        for (String node : state.settings().nodes().stream()
+        for (String node : state.settings().nodesForGuests().stream()
                 .filter(other -> !other.equals(from))
                 .toList()) {
             var answer =

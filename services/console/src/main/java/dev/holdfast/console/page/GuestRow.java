@@ -49,8 +49,7 @@ public record GuestRow(
         Overview overview = situation.overview();
         String node = GuestPlace.of(guest).node();
         List<Copy> copies = guest.replicas().entrySet().stream()
-                .filter(copy -> !copy.getKey().equals(node)
-                        && guest.spec().replication().isTarget(copy.getKey()))
+                .filter(copy -> !copy.getKey().equals(node) && guest.isTarget(copy.getKey()))
                 .map(copy -> new Copy(
                         copy.getKey(),
                         overview.age(copy.getValue()).map(situation::counted).orElse(null)))

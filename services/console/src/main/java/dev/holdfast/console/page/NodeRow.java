@@ -53,7 +53,11 @@ public record NodeRow(
                         ? BY_ITS_GUARD
                         : state(overview, node).in(situation),
                 node.isLive(),
-                Stream.of(votes ? null : "no voter", PowerWords.now(node), node.whyNoGuests())
+                Stream.of(
+                                votes ? null : "no voter",
+                                overview.state().isGuestless(node.name()) ? "only votes" : null,
+                                PowerWords.now(node),
+                                node.whyNoGuests())
                         .filter(Objects::nonNull)
                         .collect(Collectors.joining(", ")),
                 heartbeat.map(situation::counted).orElse(null),

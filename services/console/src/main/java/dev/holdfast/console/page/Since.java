@@ -44,7 +44,7 @@ final class Since {
             case COPIES ->
                 guest.filter(copied -> !copied.replication().isPaused()).stream()
                         .flatMap(copied -> copied.replicas().entrySet().stream()
-                                .filter(copy -> copied.spec().replication().isTarget(copy.getKey()))
+                                .filter(copy -> copied.isTarget(copy.getKey()))
                                 .filter(copy ->
                                         overview.state().node(copy.getKey()).isLive()))
                         .flatMap(copy -> overview.age(copy.getValue()).stream())

@@ -35,7 +35,7 @@ public final class CopyRule {
         if (isPreviousCopy(log, guest)) {
             return own != null && own.epoch() > log.epoch();
         }
-        boolean getsReplicas = guest.spec().replication().isTarget(node) && !guest.hasNewestVolumeOn(node);
+        boolean getsReplicas = guest.isTarget(node) && !guest.hasNewestVolumeOn(node);
         return isNeverReplayed(log, guest)
                 && (getsReplicas ? Stream.ofNullable(own) : guest.replicas().values().stream())
                         .anyMatch(copy -> copy.epoch() > log.epoch()

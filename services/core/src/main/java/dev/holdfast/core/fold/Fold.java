@@ -13,6 +13,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ColdStart;
@@ -56,7 +57,7 @@ public final class Fold {
     private static ClusterState applyCluster(ClusterState state, ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.SettingsApplied applied ->
-                FenceFold.afterSettings(withoutRemoved(state, applied.settings()).withSettings(applied.settings()));
+                FenceFold.afterSettings(withGuestless(withoutRemoved(state, applied.settings()).withSettings(applied.settings())));
             case ClusterEvent.SettingsRefused refused -> state;
             case ClusterEvent.RulesRaised raised -> state.withRules(raised.version());
             case ClusterEvent.ClusterFrozen frozen ->
@@ -87,6 +88,11 @@ public final class Fold {
             }
         }
         return left;
+    }
+
+    private static ClusterState withGuestless(ClusterState state) {
+        List<String> names = GuestlessVoter.names(state.settings().guestless());
+        return edited(state, state.guests().values(), guest -> !guest.guestless().equals(names), edit -> edit.guestless = names);
     }
 
     private static List<String> remembering(ClusterState state, String id) {

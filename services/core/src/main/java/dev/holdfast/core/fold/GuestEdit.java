@@ -59,6 +59,7 @@ public final class GuestEdit {
     Map<String, Long> surplus;
     GuestPlan plan;
     public VolumeStatus volumes;
+    List<String> guestless;
 
     public GuestEdit(GuestState from) {
         name = from.name();
@@ -92,6 +93,7 @@ public final class GuestEdit {
         surplus = from.surplus();
         plan = from.plan();
         volumes = from.volumes();
+        guestless = from.guestless();
     }
 
     public GuestState done() {
@@ -99,6 +101,6 @@ public final class GuestEdit {
                 name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
                 replication, backups, supervision.equals(Supervision.NONE) ? null : supervision, disks, replacement,
-                generationId, snapshots, mirror, migration, surplus, plan, volumes);
+                generationId, snapshots, mirror, migration, surplus, plan, volumes, guestless);
     }
 }

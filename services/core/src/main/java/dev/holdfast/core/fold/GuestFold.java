@@ -9,6 +9,7 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
@@ -24,6 +25,7 @@ import dev.holdfast.core.state.Sorted;
 import dev.holdfast.core.volume.FoundBranch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** One guest event applied to the state. */
@@ -73,6 +75,7 @@ final class GuestFold {
         edit.backups = BackupFold.declared(edit.backups, edit.spec.backup(), event.spec().backup(), state.clock().now());
         SupervisionFold.apply(state, edit, event);
         edit.spec = event.spec();
+        edit.guestless = state.settings() == null ? List.of() : GuestlessVoter.names(state.settings().guestless());
         GenerationFold.declared(state, edit);
         if (known == null && !event.fresh()) {
             VolumeFold.added(state, edit);

@@ -117,7 +117,7 @@ public record GuestSpec(String name, List<String> command, Map<String, String> e
         return storedAs == null ? name : storedAs;
     }
 
-    /** Whether the guest may be placed on the node: it is allowed there, and its volume is sent there. */
+    /** Whether its own rules allow the node. For a guest of a cluster ask {@code GuestState.allows}, which also knows the voters without guests. */
     public boolean allows(String node) {
         return nodes.allows(node) && replication.isTarget(node);
     }

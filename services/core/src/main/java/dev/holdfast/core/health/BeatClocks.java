@@ -91,7 +91,7 @@ public record BeatClocks(Function<String, Optional<Heartbeat>> newest) {
             if (state.settings() != null && guest.phase() instanceof GuestPhase.Running running) {
                 Map<String, Duration> perNode = new HashMap<>();
                 state.settings().nodes().stream()
-                        .filter(node -> !node.equals(running.runner().node()) && guest.spec().replication().isTarget(node))
+                        .filter(node -> !node.equals(running.runner().node()) && guest.isTarget(node))
                         .forEach(node -> perNode.put(node, age(guest.replicas().get(node), running.runner())
                                 .orElseGet(() -> elapsed(running.since()))));
                 behind.put(guest.name(), perNode);

@@ -114,7 +114,7 @@ public final class GuestFindings {
     private void links(GuestState guest, List<Finding> findings) {
         for (NodeState node : facts.state().nodes().values()) {
             String refusal = Reason.originalTextOf(GuestLinks.refusal(guest.spec(), node));
-            if (refusal == null || !guest.isWanted() || !node.isLive() || !guest.spec().allows(node.name())) {
+            if (refusal == null || !guest.isWanted() || !node.isLive() || !guest.allows(node.name())) {
                 continue;
             }
             String check = "check cable, switch and 'ip link' on " + node.name();
@@ -233,7 +233,7 @@ public final class GuestFindings {
         Set<String> failing = new HashSet<>();
         if (guest.phase() instanceof GuestPhase.Running && !guest.replication().isPaused()) {
             guest.replication().targets().forEach((node, target) -> {
-                if (target.failures() > LATE && facts.state().node(node).isLive() && guest.spec().replication().isTarget(node)) {
+                if (target.failures() > LATE && facts.state().node(node).isLive() && guest.isTarget(node)) {
                     failing.add(node);
                     findings.add(Finding.warning(Area.COPIES, guest.name(),
                             "Guest " + guest.name() + ": " + target.failures() + " copies to " + node + " failed in a row: "

@@ -3,6 +3,7 @@ package dev.holdfast.core.message;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param addresses IPv4 address of each node whose address was changed, by node
  * @param fencing how the power of each node is cut; null if nodes are fenced by silence only
  * @param gap the measured gap of this cluster's log; null if it was not measured
+ * @param guestless the voters that run no guests
  */
 public record ClusterSettings(
         long version,
@@ -48,7 +50,8 @@ public record ClusterSettings(
         Map<String, String> addresses,
         FencingSettings fencing,
         MeasuredGap gap,
-        boolean disarmed)
+        boolean disarmed,
+        List<GuestlessVoter> guestless)
         implements Message {
 
     public static final Duration COLD_START_WAIT = Duration.ofSeconds(180);
@@ -76,6 +79,11 @@ public record ClusterSettings(
         if (!nonVoters.stream().map(NonVoter::name).allMatch(names::add)) {
             throw new IllegalArgumentException("nonVoters is " + nonVoters + "; it must name each node once, and no voter");
         }
+        guestless = List.copyOf(guestless);
+        Optional<String> broken = GuestlessVoter.brokenRule(guestless, voters);
+        if (broken.isPresent()) {
+            throw new IllegalArgumentException("guestless is " + GuestlessVoter.names(guestless) + "; it " + broken.get());
+        }
         if (coldStartWait.isNegative()) {
             throw new IllegalArgumentException("coldStartWait is " + coldStartWait + "; it must not be negative");
         }
@@ -90,13 +98,13 @@ public record ClusterSettings(
         }
     }
 
-    /** Of a cluster that is armed. */
+    /** Of a cluster that is armed, and has guests on all nodes. */
     public ClusterSettings(
             long version, String clusterId, String heartbeatTopicId, List<String> voters, List<NonVoter> nonVoters, Timing timing,
             Duration coldStartWait, int suspectRounds, Map<String, String> nodeKeys, String who, String why, Map<String, String> addresses,
             FencingSettings fencing, MeasuredGap gap) {
         this(version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
-                fencing, gap, false);
+                fencing, gap, false, List.of());
     }
 
     /** Those of a cluster in which no address was changed. */
@@ -130,6 +138,27 @@ public record ClusterSettings(
         return nonVoters.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
+    /** Names of the nodes that may hold guests and their replicas. */
+    public List<String> nodesForGuests() {
+        return nodes().stream().filter(node -> !isGuestless(node)).toList();
+    }
+
+    public boolean isGuestless(String node) {
+        return !guestless.isEmpty() && GuestlessVoter.find(guestless, node).isPresent();
+    }
+
+    /** Whether the leading roles may stay on that voter. */
+    public boolean mayLead(String node) {
+        return GuestlessVoter.find(guestless, node).map(GuestlessVoter::mayLead).orElse(true);
+    }
+
+    /** These with other voters without guests. */
+    public ClusterSettings withGuestless(List<GuestlessVoter> others) {
+        return new ClusterSettings(
+                version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
+                fencing, gap, disarmed, others);
+    }
+
     /** The node's fence levels, in order; none without power fencing. */
     public List<FenceLevel> levelsOf(String node) {
         return fencing == null ? List.of() : fencing.levelsOf(node);
@@ -143,7 +172,7 @@ public record ClusterSettings(
     public ClusterSettings next(long base, Timing other, String by, String reason) {
         return new ClusterSettings(
                 base + 1, clusterId, heartbeatTopicId, voters, nonVoters, other, coldStartWait, suspectRounds, nodeKeys, by,
-                reason, addresses, fencing, gap);
+                reason, addresses, fencing, gap, false, guestless);
     }
 
     /** What somebody asks for who has looked at this: all as it is, but for the nodes that do not vote. */
@@ -152,7 +181,7 @@ public record ClusterSettings(
         kept.keySet().removeIf(node -> !voters.contains(node) && !isAmong(others, node));
         return new ClusterSettings(
                 version + 1, clusterId, heartbeatTopicId, voters, others, timing, coldStartWait, suspectRounds, nodeKeys, by,
-                reason, kept, fencing == null ? null : fencing.withOnly(node -> voters.contains(node) || isAmong(others, node)), gap);
+                reason, kept, fencing == null ? null : fencing.withOnly(node -> voters.contains(node) || isAmong(others, node)), gap, false, guestless);
     }
 
     private static boolean isAmong(List<NonVoter> others, String node) {
@@ -163,14 +192,14 @@ public record ClusterSettings(
     public ClusterSettings nextWithFencing(FencingSettings other, String by, String reason) {
         return new ClusterSettings(
                 version + 1, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, by, reason,
-                addresses, other, gap);
+                addresses, other, gap, false, guestless);
     }
 
     /** These with another measured gap. */
     public ClusterSettings withGap(MeasuredGap other) {
         return new ClusterSettings(
                 version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, who, why,
-                addresses, fencing, other);
+                addresses, fencing, other, false, guestless);
     }
 
     /** The next version, in which one node has another address. */
@@ -180,7 +209,7 @@ public record ClusterSettings(
         List<NonVoter> others = nonVoters.stream().map(each -> each.name().equals(node) ? each.at(address) : each).toList();
         return new ClusterSettings(
                 version + 1, clusterId, heartbeatTopicId, voters, others, timing, coldStartWait, suspectRounds, nodeKeys, by, reason, changed,
-                fencing, gap);
+                fencing, gap, false, guestless);
     }
 
     /** These with the public key of one node, old or new, in the place of any it had. */
@@ -189,21 +218,21 @@ public record ClusterSettings(
         keys.put(node, key);
         return new ClusterSettings(
                 version, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, keys, who, why, addresses,
-                fencing, gap);
+                fencing, gap, false, guestless);
     }
 
     /** These with another timing, as if they had always had it. */
     public ClusterSettings with(Timing other) {
         return new ClusterSettings(
                 version, clusterId, heartbeatTopicId, voters, nonVoters, other, coldStartWait, suspectRounds, nodeKeys, who, why, addresses,
-                fencing, gap);
+                fencing, gap, false, guestless);
     }
 
     /** The next version, which differs in nothing else. */
     public ClusterSettings nextDisarmed(boolean next, String by, String reason) {
         return new ClusterSettings(
                 version + 1, clusterId, heartbeatTopicId, voters, nonVoters, timing, coldStartWait, suspectRounds, nodeKeys, by, reason,
-                addresses, fencing, gap, next);
+                addresses, fencing, gap, next, guestless);
     }
 
     /** What the nodes' heartbeats name (rule D1). */
@@ -215,6 +244,7 @@ public record ClusterSettings(
     public String summary() {
         return "settings v" + version + " by " + who + ": profile " + timing.profile() + ", fenced after "
                 + DurationText.of(timing.silenceUntilFenced()) + ", voters " + String.join(", ", voters)
+                + (guestless.isEmpty() ? "" : ", no guests on " + String.join(", ", GuestlessVoter.names(guestless)))
                 + (nonVoters.isEmpty() ? "" : ", other nodes "
                         + nonVoters.stream().map(NonVoter::name).collect(Collectors.joining(", ")))
                 + addresses.entrySet().stream().map(node -> ", " + node.getKey() + " at " + node.getValue()).collect(Collectors.joining())

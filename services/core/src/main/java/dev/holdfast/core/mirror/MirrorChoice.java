@@ -49,7 +49,7 @@ public final class MirrorChoice {
                         || rule.apply(other.spec().nodes()).contains(guest.name());
         return other.mayRunOn(node) && share.test(NodeRules::apart)
                 || share.test(NodeRules::together)
-                        && (!other.spec().allows(node)
+                        && (!other.allows(node)
                                 || other.name().compareTo(guest.name()) < 0
                                         && other.completeMirror().isPresent()
                                         && !other.isMirroredOn(node));
@@ -59,7 +59,7 @@ public final class MirrorChoice {
     private static boolean isFit(GuestState guest, NodeState node) {
         return guest.spec().replication().isSynchronous()
                 && !guest.replication().isPaused()
-                && guest.spec().allows(node.name())
+                && guest.allows(node.name())
                 && node.incarnation() != null
                 && node.isActing(node.incarnation())
                 && node.shutdown() == null

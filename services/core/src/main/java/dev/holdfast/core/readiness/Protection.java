@@ -35,7 +35,7 @@ public record Protection(boolean isReady, String says) {
 
     private static Protection withoutGap(ClusterState state, GuestState guest, String node) {
         List<String> others = state.settings().nodes().stream()
-                .filter(other -> !other.equals(node) && guest.spec().allows(other))
+                .filter(other -> !other.equals(node) && guest.allows(other))
                 .toList();
         int votes = state.liveVoters() - (state.isVoter(node) ? 1 : 0);
         if (others.isEmpty()) {

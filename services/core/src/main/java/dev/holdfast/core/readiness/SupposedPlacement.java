@@ -92,7 +92,7 @@ final class SupposedPlacement {
 
     private List<String> others(GuestState guest, String home) {
         return nodes.stream()
-                .filter(node -> !node.equals(home) && guest.spec().allows(node))
+                .filter(node -> !node.equals(home) && guest.allows(node))
                 .toList();
     }
 

@@ -69,6 +69,11 @@ public record ClusterState(
         return settings != null && settings.voters().contains(node);
     }
 
+    /** Whether it is a voter without guests. */
+    public boolean isGuestless(String node) {
+        return settings != null && settings.isGuestless(node);
+    }
+
     /** Whether it is configured, as a voter or not. */
     public boolean isNode(String node) {
         return settings != null && positionOf(node) >= 0;

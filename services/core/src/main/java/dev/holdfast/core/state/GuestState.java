@@ -52,6 +52,7 @@ import java.util.function.Consumer;
  * @param surplus per node the epoch of the live migration or mirrored run that left a volume there with no data of its own
  * @param plan what order, load and planned work know of it
  * @param volumes which of its volumes can be trusted
+ * @param guestless the voters without guests, as in the settings; kept here for those who know a guest and not the cluster
  */
 public record GuestState(
         String name,
@@ -84,7 +85,8 @@ public record GuestState(
         Migration migration,
         Map<String, Long> surplus,
         GuestPlan plan,
-        VolumeStatus volumes) {
+        VolumeStatus volumes,
+        List<String> guestless) {
 
     public static final int DISCHARGED_KEPT = 8;
 
@@ -111,6 +113,7 @@ public record GuestState(
         surplus = Sorted.map(surplus);
         plan = plan == null ? GuestPlan.NONE : plan;
         volumes = volumes == null ? VolumeStatus.NONE : volumes;
+        guestless = List.copyOf(guestless);
     }
 
     /** One whose disks are not known. */
@@ -122,7 +125,7 @@ public record GuestState(
             boolean lossAccepted, Replication replication, Backups backups, Supervision supervision) {
         this(name, spec, requested, removing, phase, runners, discharged, lastWriter, replicas, liveCopies,
                 promotedFrom, asideAsked, move, finalSnapshot, handFailures, attempts, outage, waiting, lossAccepted,
-                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of(), null, null);
+                replication, backups, supervision, Map.of(), null, null, List.of(), null, null, Map.of(), null, null, List.of());
     }
 
     /** One without backups. */
@@ -155,6 +158,16 @@ public record GuestState(
     /** For each node that cannot start it, the end of a sentence that begins with the node. */
     public Map<String, String> lacks() {
         return supervised().lacks();
+    }
+
+    /** Whether the node is to hold its volume. */
+    public boolean isTarget(String node) {
+        return spec.replication().isTarget(node) && !guestless.contains(node);
+    }
+
+    /** Whether it may be placed on the node: it is allowed there, and its volume is sent there. */
+    public boolean allows(String node) {
+        return spec.allows(node) && !guestless.contains(node);
     }
 
     /** Whether the guest should be running. */

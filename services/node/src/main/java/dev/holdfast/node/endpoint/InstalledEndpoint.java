@@ -37,10 +37,10 @@ final class InstalledEndpoint {
     synchronized String installed() {
         if (text == null || System.nanoTime() - lookedAt > GOOD_FOR.toNanos()) {
             List<GuestSpec> guests = log.guests().values().stream()
+                    .filter(guest -> guest.allows(config.node()))
                     .map(guest -> guest.spec())
-                    .filter(spec -> spec.allows(config.node()))
                     .toList();
-            text = Installed.text(guests) + "guard\t\t\t" + GuardMemory.here(folder.run()) + "\n"
+            text = (config.cluster().isGuestless(config.node()) ? "" : Installed.text(guests)) + "guard\t\t\t" + GuardMemory.here(folder.run()) + "\n"
                     + PriorityFacts.here(folder)
                     + HardwareFacts.here(config, folder, guests)
                     + (config.cluster().secure() ? Installed.keyReaders(guests, NativeCalls.effectiveUser()) : "");

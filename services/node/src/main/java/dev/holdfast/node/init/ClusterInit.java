@@ -9,6 +9,7 @@ import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.node.broker.QuorumJoin;
 import java.io.IOException;
@@ -45,14 +46,15 @@ public final class ClusterInit {
      * @param registryUrl schema registry, or empty for the embedded default
      * @param dataset     ZFS dataset of the volumes, or empty for directories
      * @param secure      whether with access control
+     * @param guestless   the voters that run no guests
      * @return what was written to cluster.yaml
      * @throws ExistingData  if the folder or one of the node folders holds anything; nothing is changed then
      * @throws InvalidConfig if a value breaks its rule; nothing is changed then
      */
     public ClusterConfig create(String name, List<String> nodes, String profile, Optional<URI> registryUrl,
-            Optional<String> dataset, boolean secure) throws IOException {
+            Optional<String> dataset, boolean secure, List<GuestlessVoter> guestless) throws IOException {
         return create(new ClusterConfig(name, Uuid.randomUuid().toString(), FreeNet.first(nodes.size()), nodes, profile,
-                registryUrl, dataset).secured(secure).reservingMemory());
+                registryUrl, dataset).secured(secure).reservingMemory().withGuestless(guestless));
     }
 
     /** As above, with everything given. */

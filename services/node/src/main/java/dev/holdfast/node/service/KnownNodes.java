@@ -10,10 +10,12 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.GuestlessVoter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,8 @@ final class KnownNodes {
         }
         version = settings.version();
         try {
-            if (failed || !settings.addresses().isEmpty() || !settings.nonVoters().equals(config.cluster().nonVoters())) {
+            if (failed || !settings.addresses().isEmpty() || !settings.nonVoters().equals(config.cluster().nonVoters())
+                    || !guestless(settings).equals(config.cluster().guestless())) {
                 apply(settings);
             }
             failed = false;
@@ -63,9 +66,9 @@ final class KnownNodes {
         }
         Map<String, String> moved = applied.newIn(settings.addresses());
         NodeConfig filed = ConfigFile.readNode(folder.nodeYaml());
-        NodeConfig next = filed.in(filed.cluster().with(settings.nonVoters()).at(moved));
+        NodeConfig next = filed.in(filed.cluster().with(settings.nonVoters()).withGuestless(guestless(settings)).at(moved));
         // Whatever else was changed in the file counts from the next start.
-        config = config.in(config.cluster().with(settings.nonVoters())
+        config = config.in(config.cluster().with(settings.nonVoters()).withGuestless(guestless(settings))
                 .at(next.cluster().reach() instanceof Addresses voters ? voters.byNode() : Map.of()));
         // A node that moves itself needs its old address until it has stopped. Its next start writes the file.
         if (config.address().equals(listensOn)) {
@@ -79,6 +82,14 @@ final class KnownNodes {
             new AppliedAddresses(settings.version(), settings.addresses()).write(folder);
             updateClusterFile(moved);
         }
+    }
+
+    /** Settings that differ about this node itself are from the time of another machine. They must not change its storage. */
+    private List<GuestlessVoter> guestless(ClusterSettings settings) {
+        List<GuestlessVoter> known = config.cluster().guestless();
+        return GuestlessVoter.find(known, config.node()).equals(GuestlessVoter.find(settings.guestless(), config.node()))
+                ? settings.guestless()
+                : known;
     }
 
     /** The command line on this machine reads the cluster.yaml beside the node's folder. */

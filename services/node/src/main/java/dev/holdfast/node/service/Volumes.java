@@ -167,7 +167,7 @@ public final class Volumes implements Follower.Service {
     private List<String> others() {
         Optional<ClusterSettings> settings = log.cluster().map(ClusterView::settings);
         settings.ifPresent(routes::know);
-        return settings.map(ClusterSettings::nodes).orElse(List.of()).stream()
+        return settings.map(ClusterSettings::nodesForGuests).orElse(List.of()).stream()
                 .filter(other -> !other.equals(facts.node()))
                 .toList();
     }

@@ -26,7 +26,7 @@ class ClosedNodeTest {
     @BeforeEach
     void aNewCluster() throws IOException {
         ClusterFolder folder = new ClusterFolder(root);
-        new ClusterInit(folder).create("clinic", List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty(), false);
+        new ClusterInit(folder).create("clinic", List.of("a", "b", "c"), "fast", Optional.empty(), Optional.empty(), false, List.of());
         node = folder.node("a");
     }
 

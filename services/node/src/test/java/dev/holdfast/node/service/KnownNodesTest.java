@@ -10,6 +10,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,5 +75,14 @@ class KnownNodesTest {
 
     private String filed(String node) {
         return ConfigFile.readNode(folder.nodeYaml()).cluster().addressOf(node);
+    }
+
+    @Test
+    void theFileFollowsOtherVotersWithoutGuestsButNeverChangesThisNodesStorage() {
+        List<GuestlessVoter> other = List.of(new GuestlessVoter("c", true));
+        startAndRead(B_MOVED.withGuestless(other));
+        startAndRead(B_MOVED.withGuestless(List.of(new GuestlessVoter("a", true))));
+
+        assertThat(ConfigFile.readNode(folder.nodeYaml()).cluster().guestless()).isEqualTo(other);
     }
 }

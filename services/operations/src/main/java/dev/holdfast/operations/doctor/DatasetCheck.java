@@ -15,7 +15,7 @@ final class DatasetCheck {
         try {
             return of(
                     node,
-                    config.dataset().isPresent(),
+                    config.dataset().isPresent() || config.isGuestless(node),
                     Files.getFileStore(here.volumes()).type());
         } catch (IOException saidByTheDiskChecks) {
             return Optional.empty();

@@ -6,12 +6,9 @@ import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.view.output.Size;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +17,6 @@ import java.util.Locale;
 /** How quick and how full the disks of a node on this machine are. */
 final class DiskChecks {
 
-    private static final int WRITES = 20;
-    private static final int RECORD_BYTES = 1024;
-    private static final Duration AT_MOST = Duration.ofSeconds(1);
     private static final long FEW_BYTES = 2L << 30;
     private static final long TOO_FEW_BYTES = 512L << 20;
     private static final double FEW = 0.10;
@@ -75,28 +69,10 @@ final class DiskChecks {
 
     private static Check fsync(String node, Path folder, Duration beat) {
         try {
-            return judged(node, measure(folder), beat);
+            return judged(node, FsyncTimes.measure(folder), beat);
         } catch (IOException failed) {
             return Check.fail("fsync", node, "cannot be measured: " + failed, "writable", "check the folder " + folder);
         }
-    }
-
-    /** Small records, each made durable before the next, in a file of its own that is gone afterwards. */
-    private static List<Duration> measure(Path folder) throws IOException {
-        Path file = Files.createTempFile(folder, "doctor-", ".tmp");
-        List<Duration> took = new ArrayList<>();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            long begun = System.nanoTime();
-            while (took.size() < WRITES && System.nanoTime() - begun < AT_MOST.toNanos()) {
-                long before = System.nanoTime();
-                channel.write(ByteBuffer.allocate(RECORD_BYTES));
-                channel.force(true);
-                took.add(Duration.ofNanos(System.nanoTime() - before));
-            }
-        } finally {
-            Files.deleteIfExists(file);
-        }
-        return took.stream().sorted().toList();
     }
 
     /** Every beat is made durable on two disks before it is acknowledged, beside all else that the broker writes. */

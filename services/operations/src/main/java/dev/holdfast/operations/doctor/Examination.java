@@ -96,10 +96,10 @@ public final class Examination {
                     LOG_WITHIN.toNanos() - (System.nanoTime() - begun), TimeUnit.NANOSECONDS);
             checks.add(read.decisions(deciders(reached)));
             checks.addAll(read.checks());
-            if (config.nodes().stream().anyMatch(node -> Files.isDirectory(new ClusterFolder(data).node(node).volumes()))) {
+            if (config.nodesForGuests().stream().anyMatch(node -> Files.isDirectory(new ClusterFolder(data).node(node).volumes()))) {
                 checks.addAll(StartChecks.discsOnThisMachine(read.state()));
             }
-            checks.addAll(BackupChecks.onThisMachine(read.state(), config.nodes(), new ClusterFolder(data)));
+            checks.addAll(BackupChecks.onThisMachine(read.state(), config.nodesForGuests(), new ClusterFolder(data)));
             checks.addAll(AlertChecks.of(read.state().attention(), ReceiversFile.onThisMachine(config, new ClusterFolder(data))));
         } catch (TimeoutException tooLong) {
             checks.add(noAnswer("no answer within " + LOG_WITHIN.toSeconds() + " s"));

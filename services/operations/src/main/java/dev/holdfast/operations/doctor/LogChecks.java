@@ -271,7 +271,7 @@ final class LogChecks {
         }
         String ages = state.settings().nodes().stream()
                 .filter(node -> !node.equals(running.runner().node()))
-                .filter(guest.spec().replication()::isTarget)
+                .filter(guest::isTarget)
                 .map(node -> node + " " + clocks.age(guest.replicas().get(node), running.runner())
                         .map(Span::of)
                         .orElse("has no replica of the current run"))

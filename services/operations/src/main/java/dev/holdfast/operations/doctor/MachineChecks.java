@@ -77,7 +77,7 @@ final class MachineChecks {
 
     private static Optional<Check> memory(ClusterState state, NodeState node) {
         MachineHost host = node.host();
-        if (host == null || host.reservedBytes() > 0) {
+        if (host == null || host.reservedBytes() > 0 || state.isGuestless(node.name())) {
             return Optional.empty();
         }
         long taken = state.load(node.name()).machineBytes();

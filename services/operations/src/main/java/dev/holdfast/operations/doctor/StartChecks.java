@@ -26,7 +26,7 @@ final class StartChecks {
         List<String> lacking = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         for (String node :
-                state.settings().nodes().stream().filter(guest.spec()::allows).toList()) {
+                state.settings().nodes().stream().filter(guest::allows).toList()) {
             String lack = PlacementRules.lack(state, guest, node);
             if (lack != null) {
                 lacking.add(lack);

@@ -55,9 +55,11 @@ public final class FailoverWarning {
     private static ClusterState checked(ClusterState before, GuestSpec spec, Supplier<ClusterState> reader) {
         GuestState known = before.guests().get(spec.name());
         List<NodeState> awaited = before.nodes().values().stream()
-                .filter(node -> node.isLive() && NodeChecks.isCurrent(node) && spec.allows(node.name()))
-                .filter(node ->
-                        Needs.areNew(known != null && known.spec().allows(node.name()) ? known.spec() : null, spec))
+                .filter(node -> node.isLive()
+                        && NodeChecks.isCurrent(node)
+                        && spec.allows(node.name())
+                        && !before.isGuestless(node.name()))
+                .filter(node -> Needs.areNew(known != null && known.allows(node.name()) ? known.spec() : null, spec))
                 .toList();
         long deadline = System.nanoTime() + CHECKED_WITHIN.toNanos();
         ClusterState after = reader.get();
@@ -102,6 +104,6 @@ public final class FailoverWarning {
         GuestState known = state.guests().get(guest);
         return known == null
                 ? List.of()
-                : state.settings().nodes().stream().filter(known.spec()::allows).toList();
+                : state.settings().nodes().stream().filter(known::allows).toList();
     }
 }

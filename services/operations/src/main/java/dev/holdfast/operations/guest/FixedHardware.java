@@ -34,12 +34,12 @@ public final class FixedHardware {
      */
     static GuestSpec of(OperationContext context, GuestSpec spec, GuestSpec before, ClusterState state) {
         // Not only the allowed nodes: an import is tied to one at first.
-        List<MachineHost> hosts = state.nodes().values().stream()
+        List<MachineHost> hosts = ProcessorChoice.nodesForGuests(state).stream()
                 .map(NodeState::host)
                 .filter(Objects::nonNull)
                 .toList();
         GuestSpec withCpu = ProcessorChoice.declared(
-                spec, ProcessorChoice.ofFile(spec, before, state.nodes().values()), state, context::say);
+                spec, ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)), state, context::say);
         GuestSpec fixed =
                 of(state.hasRules(RulesVersion.V4) ? withFastDevices(withCpu, before) : withCpu, before, hosts);
         return fixed.equals(withCpu) || context.operator().canDeclare(fixed) ? fixed : withCpu;

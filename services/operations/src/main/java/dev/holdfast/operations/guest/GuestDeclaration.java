@@ -116,7 +116,7 @@ public record GuestDeclaration(OperationContext context) {
     private void warnOfNetwork(GuestSpec spec, ClusterState state) {
         if (spec.network() != null) {
             state.nodes().values().stream()
-                    .filter(node -> node.isLive() && spec.allows(node.name()))
+                    .filter(node -> node.isLive() && spec.allows(node.name()) && !state.isGuestless(node.name()))
                     .flatMap(node -> Optional.ofNullable(Reason.textOf(GuestLinks.refusal(spec, node)))
                             .or(() -> GuestLinks.doubt(spec, node))
                             .stream())

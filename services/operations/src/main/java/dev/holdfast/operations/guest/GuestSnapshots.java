@@ -74,7 +74,7 @@ public record GuestSnapshots(OperationContext context, String guest) {
 
     private List<String> lacking(ClusterState state, NamedSnapshot named) {
         return state.settings().nodes().stream()
-                .filter(KnownGuest.named(state.guests(), guest).spec().replication()::isTarget)
+                .filter(KnownGuest.named(state.guests(), guest)::isTarget)
                 .filter(node -> state.node(node).isLive() && !named.nodes().contains(node))
                 .toList();
     }

@@ -41,7 +41,14 @@ public final class ProcessorChoice {
 
     /** For a change by 'guest set' or in a restore. */
     public static GuestSpec ofEdit(GuestSpec spec, ClusterState state, Consumer<String> say) {
-        return declared(spec, chosen(spec, state.nodes().values()), state, say);
+        return declared(spec, chosen(spec, nodesForGuests(state)), state, say);
+    }
+
+    /** A voter without guests may have QEMU too, and must not lower the choice. */
+    static List<NodeState> nodesForGuests(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> !state.isGuestless(node.name()))
+                .toList();
     }
 
     /** Says what has become of {@code auto}. Nodes of 0.3 know no levels. */

@@ -40,8 +40,8 @@ public record TargetNode(String name, Path volumes, Optional<String> dataset) {
         }
         if (ClusterFile.isIn(data) && ClusterFile.read(data).reach() instanceof Net) {
             ClusterConfig config = ClusterFile.read(data);
-            String name = named == null ? config.nodes().getFirst() : ClusterFile.requireNode(config, named);
-            return new TargetNode(name, new ClusterFolder(data).node(name).volumes(), config.datasetOf(name));
+            String name = named == null ? config.nodesForGuests().getFirst() : ClusterFile.requireNode(config, named);
+            return of(config, name, new ClusterFolder(data).node(name));
         }
         List<Path> here = nodesIn(data).filter(node -> named == null || node.getFileName().toString().equals(named)).toList();
         if (here.isEmpty() && !ClusterFile.isIn(data)) {
@@ -61,7 +61,7 @@ public record TargetNode(String name, Path volumes, Optional<String> dataset) {
         if (!ClusterFile.isIn(data) || !(ClusterFile.read(data).reach() instanceof Net)) {
             return;
         }
-        for (String other : ClusterFile.read(data).nodes()) {
+        for (String other : ClusterFile.read(data).nodesForGuests()) {
             if (!other.equals(name)) {
                 try {
                     find(data, other).staged(guest).discard();
@@ -88,10 +88,18 @@ public record TargetNode(String name, Path volumes, Optional<String> dataset) {
         }
         try {
             NodeConfig config = ConfigFile.readNode(folder.nodeYaml());
-            return new TargetNode(config.node(), folder.volumes(), config.cluster().datasetOf(config.node()));
+            return of(config.cluster(), config.node(), folder);
         } catch (InvalidConfig unusable) {
             throw Failure.badInput(unusable.getMessage());
         }
+    }
+
+    private static TargetNode of(ClusterConfig config, String name, NodeFolder folder) {
+        if (config.isGuestless(name)) {
+            throw Failure.badInput("node " + name + " is a voter without guests, and takes no data. Do this on one of "
+                    + String.join(", ", config.nodesForGuests()));
+        }
+        return new TargetNode(name, folder.volumes(), config.datasetOf(name));
     }
 
     public StagedVolume staged(String guest) {

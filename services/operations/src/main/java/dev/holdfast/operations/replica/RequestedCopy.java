@@ -7,6 +7,7 @@ import dev.holdfast.core.message.ReplicaReport.ReplicationFailed;
 import dev.holdfast.core.message.ReplicaReport.SnapshotDropped;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.request.KnownGuest;
@@ -119,8 +120,10 @@ public final class RequestedCopy {
         try (TopicTail reports = context.access().follow(TopicCatalogue.REPLICA_REPORTS)) {
             reports.fromEnd();
             Operator.Answer answer = context.operator().ask(new OperatorCommand.RequestReplication(guest)).orRefused();
-            List<String> targets = KnownGuest.named(context.access(), guest).spec().replication().targets();
-            RequestedCopy copy = new RequestedCopy(guest, answer.id(), targets.isEmpty() ? context.config().nodes() : targets);
+            GuestState known = KnownGuest.named(context.access(), guest);
+            List<String> named = known.spec().replication().targets();
+            List<String> targets = named.isEmpty() ? context.config().nodes().stream().filter(known::isTarget).toList() : named;
+            RequestedCopy copy = new RequestedCopy(guest, answer.id(), targets);
             long end = System.nanoTime() + limit.toNanos();
             while (!copy.isOver() && System.nanoTime() < end) {
                 for (Received received : reports.poll(POLL)) {

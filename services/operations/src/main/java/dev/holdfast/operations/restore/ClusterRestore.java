@@ -114,7 +114,7 @@ public record ClusterRestore(
                 || !(context.config().reach() instanceof Net)) {
             return null;
         }
-        for (String each : context.config().nodes()) {
+        for (String each : context.config().nodesForGuests()) {
             if (InPlace.isUnfinished(TargetNode.find(context.data(), each), present)) {
                 return each;
             }

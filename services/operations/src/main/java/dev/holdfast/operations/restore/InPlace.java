@@ -228,7 +228,7 @@ public final class InPlace {
     private List<String> meant(ClusterState state, Rules untied) {
         return state.settings().nodes().stream()
                 .filter(each -> untied.allowed().isEmpty() || untied.allowed().contains(each))
-                .filter(guestIn(state).spec().replication()::isTarget)
+                .filter(guestIn(state)::isTarget)
                 .toList();
     }
 

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The node of this machine onto which guests are restored, and its cluster. */
@@ -104,7 +105,11 @@ public record RestoreSite(
     AdaptedSpec fit(AdaptedSpec spec, List<String> assignments) {
         AdaptedSpec changed = spec.set(assignments);
         return new AdaptedSpec(ProcessorChoice.ofEdit(changed.spec(), cluster.state(), progress), changed.notes())
-                .onNodes(config.nodes(), node.name())
+                .onNodes(
+                        config.nodes().stream()
+                                .filter(Predicate.not(cluster.state()::isGuestless))
+                                .toList(),
+                        node.name())
                 .onStorage(node.dataset().isPresent() ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
     }
 }

@@ -129,7 +129,8 @@ final class FirstRecords {
     private ClusterSettings settings(String heartbeatTopicId) {
         return new ClusterSettings(
                 1, config.clusterId(), heartbeatTopicId, config.voters(), List.of(), Timing.named(config.profile()),
-                ClusterSettings.COLD_START_WAIT, ClusterSettings.SUSPECT_ROUNDS, nodeKeys(), Host.userAndName(), "init");
+                ClusterSettings.COLD_START_WAIT, ClusterSettings.SUSPECT_ROUNDS, nodeKeys(), Host.userAndName(), "init")
+                .withGuestless(config.guestless());
     }
 
     private Map<String, String> nodeKeys() {

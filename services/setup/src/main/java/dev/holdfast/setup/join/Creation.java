@@ -4,10 +4,12 @@ import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.node.init.ClusterInit;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.Blueprint;
+import dev.holdfast.setup.node.GuestsWish;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ public final class Creation {
     private final Lobby lobby;
     private final Member own;
     private final Map<Member, PathSurvey.Host> hosts = new HashMap<>();
+    private final Map<Member, GuestlessVoter> measured = new HashMap<>();
 
     /** @throws InvalidConfig if a value breaks its rule */
     public Creation(Blueprint blueprint, Optional<String> domain, Greeting self, Machine here, Lobby lobby) {
@@ -47,7 +50,7 @@ public final class Creation {
      * @param within how long they may take to start
      */
     public String run(Duration within) {
-        check(own);
+        check(own, false);
         lobby.say("This machine is node %s of cluster %s: profile %s, volumes in %s.".formatted(
                 own, draft.name(), draft.profile(), draft.dataset().map(name -> "ZFS dataset " + name).orElse("plain directories")));
         int others = draft.voters().size() - 1;
@@ -55,7 +58,8 @@ public final class Creation {
 
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),
-                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain()).reservingMemory();
+                draft.profile(), draft.registryUrl(), draft.dataset()).secured(true).inDomain(draft.domain()).reservingMemory()
+                .withGuestless(guestless());
         sayPaths();
         install(config);
         start(config, within);
@@ -71,16 +75,29 @@ public final class Creation {
         List<Member> others = members();
         Member member = new Member(greeting.nameBeside(others.stream().map(Member::node).toList()), greeting.address(), machine);
         addresses(Stream.concat(others.stream(), Stream.of(member)).toList());
-        check(member);
+        boolean isGuestless = greeting.wish() == GuestsWish.NO_GUESTS;
+        if (isGuestless && guestless().size() >= draft.voters().size() / 2) {
+            throw Failure.badInput("--no-guests: %s joined so already, and most of the %d voters must take guests. Leave the option out"
+                    .formatted(String.join(", ", GuestlessVoter.names(guestless())), draft.voters().size()));
+        }
+        check(member, isGuestless);
         for (Member other : others) {
             member.probe(other.address(), PortCheck.OF_VOTER);
             other.probe(member.address(), PortCheck.OF_VOTER);
         }
+        if (isGuestless) {
+            measured.put(member, member.measure(lobby::say));
+        }
         return member;
     }
 
-    private void check(Member member) {
-        member.check(draft.dataset(), PortCheck.OF_VOTER).ifPresent(networks -> hosts.put(member, new PathSurvey.Host(
+    /** Among the machines that are still there. */
+    private List<GuestlessVoter> guestless() {
+        return members().stream().filter(measured::containsKey).map(measured::get).sorted(Comparator.comparing(GuestlessVoter::name)).toList();
+    }
+
+    private void check(Member member, boolean isGuestless) {
+        member.check(draft.dataset(), isGuestless, PortCheck.OF_VOTER).ifPresent(networks -> hosts.put(member, new PathSurvey.Host(
                 member.node(), LocalNetwork.resolve(member.address()).getHostAddress(), networks, member::reachesGuardPort)));
     }
 

@@ -3,11 +3,14 @@ package dev.holdfast.setup.join;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.node.GuestsWish;
+import dev.holdfast.setup.node.NodeReplacement;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +35,8 @@ public final class Enrolment {
     private final AuthorityHere authority;
     /** Of the machine that was checked last. */
     private Optional<HostNetworks> networks = Optional.empty();
+    /** Of that machine too; empty if it takes guests. */
+    private Optional<GuestlessVoter> guestless = Optional.empty();
 
     /** @param commands runs another command of the command line on this cluster, and throws {@link Failure} if that fails */
     public Enrolment(ClusterFolder folder, ClusterConfig config, Lobby lobby, Consumer<List<String>> commands) {
@@ -59,7 +65,7 @@ public final class Enrolment {
             authority.obtainToReplace(member.node(), within);
         }
         commands.accept(replaces
-                ? List.of("node", "replace", member.node())
+                ? replaceCommand(member.node())
                 : List.of("node", "add", member.node(), "--address", member.address()));
         try {
             member.install(takeFolder(member.node()));
@@ -70,8 +76,17 @@ public final class Enrolment {
         }
         lobby.say("Node " + member.node() + " is starting.");
         Startup.await(within, left -> new BringUp(ClusterFile.read(folder.root()), folder, lobby::say).await(List.of(member.node()), left));
+        if (guestless.isPresent()) {
+            return "Node %s is live in cluster %s. It only votes.".formatted(member, config.name());
+        }
         return "Node %s is live in cluster %s%s.%nNext: './holdfast replicas' shows its copies of the guests arriving.".formatted(
                 member, config.name(), config.isVoter(member.node()) ? "" : ", without a vote");
+    }
+
+    private List<String> replaceCommand(String node) {
+        List<String> command = new ArrayList<>(List.of("node", "replace", node, guestless.isPresent() ? "--no-guests" : "--with-guests"));
+        guestless.filter(GuestlessVoter::mayLead).ifPresent(_ -> command.add("--may-lead"));
+        return command;
     }
 
     private Member admit(Greeting greeting, Machine machine) {
@@ -80,7 +95,12 @@ public final class Enrolment {
         if (Files.exists(place)) {
             throw Failure.failed(place + " is in the way on the inviting machine. Move it away");
         }
-        networks = member.check(config.dataset(), ports(member.node()));
+        ClusterState state = state();
+        boolean isGuestless = greeting.wish().isGuestless(state.settings(), member.node());
+        if (isGuestless) {
+            NodeReplacement.guestless(state, new GuestlessVoter(member.node(), false));
+        }
+        networks = member.check(config.dataset(), isGuestless, ports(member.node()));
         PortCheck.requireOpen(member.address(), ports(member.node()));
         for (String node : config.nodes()) {
             if (!node.equals(member.node())) {
@@ -88,6 +108,7 @@ public final class Enrolment {
                 member.probe(config.addressOf(node), PortCheck.open(config.addressOf(node), ports(node)));
             }
         }
+        guestless = isGuestless ? Optional.of(member.measure(lobby::say)) : Optional.empty();
         return member;
     }
 
@@ -130,6 +151,10 @@ public final class Enrolment {
         config.nodes().stream().filter(node -> config.addressOf(node).equals(greeting.address())).findFirst().ifPresent(node -> {
             throw Failure.failed(greeting.address() + " is the address of node " + node + ". To take its place, add: --replace " + node);
         });
+        if (greeting.wish() == GuestsWish.NO_GUESTS) {
+            throw Failure.badInput("--no-guests: an added node has no vote, so it would do nothing. Leave the option out, or take a "
+                    + "voter's place with --replace NODE");
+        }
         authority.require();
         return new Member(name, greeting.address(), machine);
     }

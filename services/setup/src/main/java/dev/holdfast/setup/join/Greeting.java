@@ -3,6 +3,7 @@ package dev.holdfast.setup.join;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.setup.local.ForegroundNode;
+import dev.holdfast.setup.node.GuestsWish;
 import dev.holdfast.view.Failure;
 import java.util.Collection;
 import java.util.List;
@@ -16,11 +17,14 @@ import java.util.stream.IntStream;
  * @param node the name that it has or wants
  * @param clusterId of the node that it has; empty if it has none
  * @param running whether that node runs
+ * @param wish whether its new node is to take guests
  */
-public record Greeting(Kind kind, String node, String address, String clusterId, boolean running) {
+public record Greeting(Kind kind, String node, String address, String clusterId, boolean running, GuestsWish wish) {
 
     /** Grows when the steps or the files that travel change their meaning. */
     private static final String PROTOCOL = "1";
+    /** Of a greeting with a wish. Release 0.3 would overlook it, and must refuse the machine instead. */
+    private static final String PROTOCOL_WITH_WISH = "2";
 
     public enum Kind {
         /** A new machine that suggests its host name. */
@@ -33,6 +37,14 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
         OPEN_NODE,
         /** It has a node with access control. */
         SECURE_NODE
+    }
+
+    public Greeting(Kind kind, String node, String address, String clusterId, boolean running) {
+        this(kind, node, address, clusterId, running, GuestsWish.UNSAID);
+    }
+
+    public Greeting with(GuestsWish other) {
+        return new Greeting(kind, node, address, clusterId, running, other);
     }
 
     /** @param node null for the host name */
@@ -50,16 +62,16 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
     }
 
     static Greeting read(Map<String, String> fields) {
-        if (!PROTOCOL.equals(fields.get("protocol"))) {
+        if (!PROTOCOL.equals(fields.get("protocol")) && !PROTOCOL_WITH_WISH.equals(fields.get("protocol"))) {
             throw Failure.failed("the two machines have different releases of Holdfast. Install the same package on both");
         }
         return new Greeting(Kind.valueOf(fields.get("kind")), fields.get("node"), fields.get("address"), fields.get("clusterId"),
-                Boolean.parseBoolean(fields.get("running")));
+                Boolean.parseBoolean(fields.get("running")), GuestsWish.valueOf(fields.getOrDefault("wish", GuestsWish.UNSAID.name())));
     }
 
     Map<String, String> fields() {
-        return Map.of("protocol", PROTOCOL, "kind", kind.name(), "node", node, "address", address, "clusterId", clusterId,
-                "running", String.valueOf(running));
+        return Map.of("protocol", wish == GuestsWish.UNSAID ? PROTOCOL : PROTOCOL_WITH_WISH, "kind", kind.name(), "node", node, "address", address, "clusterId", clusterId,
+                "running", String.valueOf(running), "wish", wish.name());
     }
 
     /** The name of its new node. A host name that is taken or unusable gives way to the first free letter. */

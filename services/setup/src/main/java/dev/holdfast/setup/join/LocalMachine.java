@@ -45,8 +45,13 @@ public final class LocalMachine implements Machine, AutoCloseable {
                 case SAY, DONE, ABORT -> progress.accept(request.get("text"));
                 case CHECK -> {
                     MachineCheck.require(folder, request.get("address"), request.get("dataset"));
-                    MachineCheck.advice(folder, request.get("dataset")).forEach(progress);
+                    boolean hasDirectories = request.get("dataset").isEmpty() && !"false".equals(request.get("guests"));
+                    MachineCheck.advice(folder, hasDirectories).forEach(progress);
                     return Map.of("networks", String.join(",", listenAsGuard(request.get("address")).networks()));
+                }
+                case MEASURE -> {
+                    MachineSpeed speed = MachineSpeed.measure(folder.root());
+                    return Map.of("cores", String.valueOf(speed.cores()), "fsync", speed.fsync().toString());
                 }
                 case PROBE_GUARD -> {
                     return Map.of("answers", String.valueOf(guardPort.answers(request.get("address"))));

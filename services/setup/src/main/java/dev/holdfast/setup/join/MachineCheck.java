@@ -46,13 +46,13 @@ final class MachineCheck {
     }
 
     /** What does not keep the node from running, and is easier to mend now than later. */
-    static List<String> advice(ClusterFolder folder, String dataset) throws IOException {
-        return advice(Files.getFileStore(folder.root()).type(), dataset, HardwareWatchdog.find());
+    static List<String> advice(ClusterFolder folder, boolean hasDirectories) throws IOException {
+        return advice(Files.getFileStore(folder.root()).type(), hasDirectories, HardwareWatchdog.find());
     }
 
-    static List<String> advice(String fileSystem, String dataset, Optional<HardwareWatchdog> watchdog) {
+    static List<String> advice(String fileSystem, boolean hasDirectories, Optional<HardwareWatchdog> watchdog) {
         List<String> lines = new ArrayList<>();
-        if (dataset.isEmpty() && fileSystem.equals("zfs")) {
+        if (hasDirectories && fileSystem.equals("zfs")) {
             lines.add("warning: the volumes will be directories on ZFS, where each snapshot can stall a virtual machine for seconds. "
                     + "That cannot be changed later: better make the cluster with --dataset POOL/holdfast");
         }

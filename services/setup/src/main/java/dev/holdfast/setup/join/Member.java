@@ -1,6 +1,7 @@
 package dev.holdfast.setup.join;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Span;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A machine with the name and the address of its node. */
 public record Member(String node, String address, Machine machine) {
@@ -29,14 +31,24 @@ public record Member(String node, String address, Machine machine) {
     /**
      * Checks all that a new node needs of the machine, and holds its ports open for probes.
      *
+     * @param guestless whether it only votes, and so needs no pool
      * @return its further networks; empty if its release does not name them
      */
-    Optional<HostNetworks> check(Optional<String> dataset, List<Integer> ports) {
-        Map<String, String> answer =
-                perform(Step.CHECK, Map.of("address", address, "dataset", dataset.orElse("").replace(ClusterConfig.NODE, node)));
+    Optional<HostNetworks> check(Optional<String> dataset, boolean guestless, List<Integer> ports) {
+        String volumes = guestless ? "" : dataset.orElse("").replace(ClusterConfig.NODE, node);
+        Map<String, String> answer = perform(Step.CHECK, Map.of("address", address, "dataset", volumes, "guests", String.valueOf(!guestless)));
         checkClock();
         listen(ports);
         return Optional.ofNullable(answer.get("networks")).map(text -> new HostNetworks(List.of(text.split(","))));
+    }
+
+    /** Measures a machine that only votes, and shows the result on it and here. */
+    GuestlessVoter measure(Consumer<String> progress) {
+        Map<String, String> answer = perform(Step.MEASURE, Map.of());
+        MachineSpeed speed = new MachineSpeed(Double.parseDouble(answer.get("cores")), Duration.parse(answer.get("fsync")));
+        perform(Step.SAY, Map.of("text", speed.says(node)));
+        progress.accept(speed.says(node));
+        return new GuestlessVoter(node, speed.mayLead());
     }
 
     boolean reachesGuardPort(String other) {

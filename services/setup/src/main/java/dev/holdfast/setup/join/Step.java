@@ -8,9 +8,12 @@ public enum Step {
     TELL_TIME,
     /**
      * Check that a new node can run at {@code address}, with its volumes in {@code dataset} if that is not empty. Answer with the
-     * machine's further {@code networks}, and on the guards' port in all of them. Release 0.3 does neither.
+     * machine's further {@code networks}, and on the guards' port in all of them. Release 0.3 does neither. With {@code guests} false,
+     * it gets no advice on volumes.
      */
     CHECK,
+    /** Answer with the machine's speed: {@code cores}, and {@code fsync} as a duration. Only for a voter without guests. */
+    MEASURE,
     /** Listen on {@code ports} of {@code address} until the node starts. */
     LISTEN,
     /** Check that {@code ports} of {@code address} can be reached. */

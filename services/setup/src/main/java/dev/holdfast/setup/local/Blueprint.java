@@ -1,5 +1,6 @@
 package dev.holdfast.setup.local;
 
+import dev.holdfast.core.node.GuestlessVoter;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,24 @@ import java.util.stream.IntStream;
  * @param registryUrl schema registry; empty for none
  * @param dataset ZFS dataset of the volumes, with {@code {node}} for the node's name; empty for directories
  * @param secure whether with access control
+ * @param guestless the voters that run no guests
  */
 public record Blueprint(String name, List<String> nodes, String profile, Optional<URI> registryUrl,
-        Optional<String> dataset, boolean secure) {
+        Optional<String> dataset, boolean secure, List<GuestlessVoter> guestless) {
 
     public Blueprint {
         nodes = List.copyOf(nodes);
+        guestless = List.copyOf(guestless);
+    }
+
+    /** One with guests on all nodes. */
+    public Blueprint(String name, List<String> nodes, String profile, Optional<URI> registryUrl, Optional<String> dataset, boolean secure) {
+        this(name, nodes, profile, registryUrl, dataset, secure, List.of());
+    }
+
+    /** The same with these voters without guests. */
+    public Blueprint withGuestless(List<GuestlessVoter> voters) {
+        return new Blueprint(name, nodes, profile, registryUrl, dataset, secure, voters);
     }
 
     /** A cluster of so many nodes named a, b, c …, without a registry. */
@@ -30,11 +43,11 @@ public record Blueprint(String name, List<String> nodes, String profile, Optiona
 
     /** The same with access control, or without. */
     public Blueprint secured(boolean wanted) {
-        return new Blueprint(name, nodes, profile, registryUrl, dataset, wanted);
+        return new Blueprint(name, nodes, profile, registryUrl, dataset, wanted, guestless);
     }
 
     /** The same with its volumes on ZFS. */
     public Blueprint on(String zfsDataset) {
-        return new Blueprint(name, nodes, profile, registryUrl, Optional.of(zfsDataset), secure);
+        return new Blueprint(name, nodes, profile, registryUrl, Optional.of(zfsDataset), secure, guestless);
     }
 }

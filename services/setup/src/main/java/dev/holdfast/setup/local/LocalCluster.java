@@ -59,7 +59,7 @@ public final class LocalCluster {
             try (ClusterLock _ = ClusterLock.ofFolder(folder.root())) {
                 new ClusterInit(folder).create(
                         blueprint.name(), blueprint.nodes(), blueprint.profile(), blueprint.registryUrl(),
-                        blueprint.dataset(), blueprint.secure());
+                        blueprint.dataset(), blueprint.secure(), blueprint.guestless());
                 Files.writeString(pendingMark(folder), "");
             }
         } catch (ExistingData | InvalidConfig refused) {

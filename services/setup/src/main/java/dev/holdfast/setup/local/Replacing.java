@@ -63,6 +63,10 @@ public final class Replacing {
                 Files.move(present.root(), aside.get());
             }
             new ClusterInit(folder).createReplacement(made, identity);
+            ClusterConfig filed = ConfigFile.readCluster(folder.clusterYaml());
+            if (!filed.guestless().equals(config.guestless())) {
+                ConfigFile.write(folder.clusterYaml(), filed.withGuestless(config.guestless()));
+            }
             return aside;
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.failed(refused.getMessage());

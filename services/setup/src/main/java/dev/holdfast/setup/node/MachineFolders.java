@@ -37,8 +37,10 @@ public final class MachineFolders {
                     cluster.profile(),
                     cluster.registryUrl(),
                     cluster.dataset());
-            ClusterConfig whole =
-                    config.secured(cluster.secure()).inDomain(domain).reservingMemory();
+            ClusterConfig whole = config.secured(cluster.secure())
+                    .inDomain(domain)
+                    .reservingMemory()
+                    .withGuestless(cluster.guestless());
             Files.createDirectories(folder.root());
             return new ClusterInit(folder).create(whole);
         } catch (ExistingData | InvalidConfig refused) {

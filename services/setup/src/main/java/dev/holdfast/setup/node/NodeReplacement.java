@@ -2,8 +2,13 @@ package dev.holdfast.setup.node;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.MachineIdentity;
+import dev.holdfast.core.decide.membership.GuestlessRule;
+import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.GuestlessVoter;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.operations.request.Operator;
@@ -18,14 +23,20 @@ import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.SettingsReader;
 import dev.holdfast.view.read.StateReader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaException;
 
-/** Has another machine take the place of one that is lost, and makes its folder. */
-public record NodeReplacement(Path data, ClusterConfig config, String node) {
+/**
+ * Has another machine take the place of one that is lost, and makes its folder.
+ *
+ * @param mayLead whether the new machine was measured to be fast enough to lead; it counts only for one without guests
+ */
+public record NodeReplacement(Path data, ClusterConfig config, String node, GuestsWish wish, boolean mayLead) {
 
     /** The id of the new machine, where the old one's folder was moved to, and what the person does next. */
     public record Result(Operator.Answer answer, String machine, Optional<Path> aside, String next) {}
@@ -41,6 +52,7 @@ public record NodeReplacement(Path data, ClusterConfig config, String node) {
      * @throws RequestRefused if the cluster refuses it
      */
     public Result run(OperationContext context, Consumer<Plan> weigh) {
+        List<GuestlessVoter> guestless = guestless(new SettingsReader(context.access()).state());
         MachineIdentity machine = MachineIdentity.fresh();
         ShutOut shutOut = new ShutOut(new AccessLog(context));
         if (config.secure()) {
@@ -53,24 +65,61 @@ public record NodeReplacement(Path data, ClusterConfig config, String node) {
         context.say(answer.text());
         if (config.secure()) {
             shutOut.machineOf(node);
-            nameKey(context);
         }
+        changeSettings(context, guestless);
         takeVote(context.access(), config.idOf(node));
-        Optional<Path> aside = new Replacing(data, config, node).make(machine);
+        Optional<Path> aside = new Replacing(data, config.withGuestless(guestless), node).make(machine);
         String next = NodeAddition.howToStart(config, node, data.resolve(node), config.addressOf(node));
         return new Result(answer, machine.machineId().toString(), aside, next);
     }
 
-    /** The key that is lost with the machine signs nothing any more; the new machine's does. */
-    private void nameKey(OperationContext context) {
-        ClusterSettings present = new SettingsReader(context.access()).inForce();
-        String key = SigningKeys.renewed(context.folder().secrets(), node);
-        Operator.Answer answer = context.operator()
-                .change(present.next(present.version(), present.timing(), context.who(), context.why())
-                        .withKey(node, key));
-        if (!answer.accepted()) {
+    private List<GuestlessVoter> guestless(ClusterState state) {
+        return wish.isGuestless(state.settings(), node)
+                ? guestless(state, new GuestlessVoter(node, mayLead))
+                : GuestlessVoter.with(state.settings().guestless(), node, Optional.empty());
+    }
+
+    /**
+     * The voters without guests, with that one among them.
+     *
+     * @throws Failure if the cluster would refuse it; asked before the old machine is shut out
+     */
+    public static List<GuestlessVoter> guestless(ClusterState state, GuestlessVoter voter) {
+        ClusterSettings present = state.settings();
+        if (!state.hasRules(RulesVersion.V4)) {
             throw Failure.failed(
-                    "the new machine is recorded, but its key is not: " + answer.text() + ". Run 'node replace' again");
+                    "--no-guests needs this release on all nodes. Upgrade them, then run './holdfast schemas register'");
+        }
+        List<GuestlessVoter> wanted = GuestlessVoter.with(present.guestless(), voter.name(), Optional.of(voter));
+        GuestlessVoter.brokenRule(wanted, present.voters()).ifPresent(rule -> {
+            throw Failure.badInput("--no-guests: the voters without guests would be " + GuestlessVoter.names(wanted)
+                    + ". That list " + rule);
+        });
+        Reason refusal = GuestlessRule.refusalByGuests(state, present.withGuestless(wanted));
+        if (refusal != null) {
+            throw Failure.failed("--no-guests: " + refusal.text());
+        }
+        return wanted;
+    }
+
+    /** The key that is lost with the machine signs nothing any more; the new machine's does. */
+    private void changeSettings(OperationContext context, List<GuestlessVoter> guestless) {
+        ClusterSettings present = new SettingsReader(context.access()).inForce();
+        if (!config.secure() && Set.copyOf(present.guestless()).equals(Set.copyOf(guestless))) {
+            return;
+        }
+        ClusterSettings next = present.next(present.version(), present.timing(), context.who(), context.why())
+                .withGuestless(guestless);
+        Operator.Answer answer = context.operator()
+                .change(
+                        config.secure()
+                                ? next.withKey(
+                                        node,
+                                        SigningKeys.renewed(context.folder().secrets(), node))
+                                : next);
+        if (!answer.accepted()) {
+            throw Failure.failed("the new machine is recorded, but its " + (config.secure() ? "key is" : "settings are")
+                    + " not: " + answer.text() + ". Run 'node replace' again");
         }
         context.say(answer.text());
     }

@@ -55,8 +55,8 @@ class ChecksTest {
     void directoriesOnZfsAndAWatchdogDeviceAreNamedBeforeTheClusterIsMade() {
         HardwareWatchdog board = new HardwareWatchdog(Path.of("/dev/watchdog1"), "iTCO_wdt");
 
-        assertThat(MachineCheck.advice("zfs", "tank/holdfast", Optional.empty())).isEmpty();
-        assertThat(MachineCheck.advice("ext4", "", Optional.of(board))).singleElement().asString().contains("'watchdog: /dev/watchdog1'");
-        assertThat(MachineCheck.advice("zfs", "", Optional.empty())).singleElement().asString().contains("--dataset");
+        assertThat(MachineCheck.advice("zfs", false, Optional.empty())).isEmpty();
+        assertThat(MachineCheck.advice("ext4", true, Optional.of(board))).singleElement().asString().contains("'watchdog: /dev/watchdog1'");
+        assertThat(MachineCheck.advice("zfs", true, Optional.empty())).singleElement().asString().contains("--dataset");
     }
 }

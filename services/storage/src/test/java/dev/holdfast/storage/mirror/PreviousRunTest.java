@@ -180,6 +180,7 @@ class PreviousRunTest {
                 null,
                 Map.of(),
                 null,
-                VolumeStatus.NONE.withPrevious(wasInSync ? previous : null));
+                VolumeStatus.NONE.withPrevious(wasInSync ? previous : null),
+                List.of());
     }
 }

@@ -34,7 +34,7 @@ public final class Restarts {
     /** The other nodes on which it is allowed. */
     public static List<String> targets(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> guest.spec().allows(node) && !guest.mayRunOn(node))
+                .filter(node -> guest.allows(node) && !guest.mayRunOn(node))
                 .toList();
     }
 

@@ -44,7 +44,7 @@ public record CopyLine(
         for (GuestState guest : guests) {
             String owner = owner(guest);
             overview.nodes().stream()
-                    .filter(node -> !node.name().equals(owner) && guest.spec().replication().isTarget(node.name()))
+                    .filter(node -> !node.name().equals(owner) && guest.isTarget(node.name()))
                     .forEach(node -> lines.add(of(overview, guest, owner, node.name(), transfers)));
         }
         return lines;

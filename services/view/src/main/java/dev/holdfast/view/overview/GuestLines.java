@@ -100,7 +100,7 @@ public final class GuestLines {
                 .filter(replica -> !replica.getKey().equals(runner))
                 .map(replica -> replica.getKey() + " "
                         + (overview.isMirrored(guest) && guest.isMirroredOn(replica.getKey()) ? "in sync" : age(overview, replica.getValue()))
-                        + (guest.spec().replication().isTarget(replica.getKey()) ? "" : " (not a target)"))
+                        + (guest.isTarget(replica.getKey()) ? "" : " (not a target)"))
                 .collect(Collectors.joining(", "));
     }
 

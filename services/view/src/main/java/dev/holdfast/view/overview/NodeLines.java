@@ -67,6 +67,7 @@ public final class NodeLines {
         String liveness = (node.isLive() && !overview.isCurrent() ? "was " : "") + node.liveness().word()
                 + (overview.isOnPromises(node) ? ", on promises" : "")
                 + (isVoter(overview, node) ? "" : ", no voter")
+                + (overview.state().isGuestless(node.name()) ? ", only votes" : "")
                 + (PowerWords.now(node) == null ? "" : ", " + PowerWords.now(node));
         if (node.whyNoGuests() == null) {
             return liveness;
@@ -144,6 +145,7 @@ public final class NodeLines {
         var beat = overview.beats().of(node.name());
         return Fields.of("node", node.name())
                 .and("voter", isVoter(overview, node))
+                .and("noGuests", overview.state().isGuestless(node.name()))
                 .and("liveness", node.isLive() && !overview.isCurrent() ? "unknown" : node.liveness())
                 .and("draining", node.draining())
                 .and("maintenance", node.maintenance())

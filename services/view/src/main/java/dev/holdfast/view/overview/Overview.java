@@ -183,7 +183,7 @@ public record Overview(
         return guest.phase() instanceof GuestPhase.Running running
                 ? guest.replicas().entrySet().stream()
                         .filter(replica -> !replica.getKey().equals(running.runner().node()))
-                        .filter(replica -> guest.spec().replication().isTarget(replica.getKey()))
+                        .filter(replica -> guest.isTarget(replica.getKey()))
                         .map(Map.Entry::getValue)
                         .filter(copy -> copy.epoch() == running.runner().epoch())
                         .flatMap(copy -> age(copy).stream())

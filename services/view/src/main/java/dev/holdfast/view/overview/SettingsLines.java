@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
@@ -39,7 +40,9 @@ public final class SettingsLines {
                 .and("clusterId", settings.clusterId())
                 .and("heartbeatTopicId", settings.heartbeatTopicId())
                 .and("voters", settings.voters())
-                .and("nonVoters", settings.nonVoters().stream().map(NonVoter::name).toList());
+                .and("nonVoters", settings.nonVoters().stream().map(NonVoter::name).toList())
+                .and("noGuests", GuestlessVoter.names(settings.guestless()))
+                .and("neverLead", settings.voters().stream().filter(voter -> !settings.mayLead(voter)).toList());
         fields(settings.timing()).map().forEach(fields::and);
         fields.and("coldStartWait", settings.coldStartWait()).and("suspectRounds", settings.suspectRounds());
         PowerWords.fields(settings).map().forEach(fields::and);

@@ -136,7 +136,7 @@ final class AlertConditions {
         NodeState owner = state.node(running.runner().node());
         Map<String, Duration> behind = new LinkedHashMap<>();
         for (String node : state.settings().nodes()) {
-            if (!node.equals(owner.name()) && guest.spec().replication().isTarget(node)) {
+            if (!node.equals(owner.name()) && guest.isTarget(node)) {
                 Snapshot copy = guest.replicas().get(node);
                 behind.put(
                         node,
@@ -277,7 +277,7 @@ final class AlertConditions {
     /** Where all other nodes are away or closed, that is their trouble, or a person's wish. */
     private void ofReadiness(GuestState guest, Finding finding) {
         boolean anotherShould = guest.replicas().keySet().stream()
-                .filter(node -> !guest.mayRunOn(node) && guest.spec().allows(node))
+                .filter(node -> !guest.mayRunOn(node) && guest.allows(node))
                 .anyMatch(node -> state.node(node).takesGuests());
         if (anotherShould) {
             add(own(Kind.READINESS, guest), AlertWords.warning(finding.says()), USUAL);

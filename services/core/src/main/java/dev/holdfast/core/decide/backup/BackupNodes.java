@@ -96,9 +96,7 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     /** The nodes that could get a new replica and back it up, the best first. */
     static List<String> receivers(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> !guest.liveCopies().contains(node)
-                        && guest.spec().replication().isTarget(node)
-                        && isInService(state, node))
+                .filter(node -> !guest.liveCopies().contains(node) && guest.isTarget(node) && isInService(state, node))
                 .sorted(Comparator.<String, Boolean>comparing(
                                 node -> state.node(node).poolTrouble() != null)
                         .thenComparing(untriedFirst(guest.backups().times().makeRetry()))

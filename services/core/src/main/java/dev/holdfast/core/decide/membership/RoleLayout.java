@@ -22,6 +22,9 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     /** With more voters the others split their votes, so the successor of a controller cannot be chosen. */
     private static final int MOST_TO_CHOOSE = 3;
 
+    /** So long all is calm before the roles leave a slow voter: the move must not disturb the recovery that brought them there. */
+    private static final Duration BRIEF_CALM = Duration.ofSeconds(30);
+
     /** Null while a voter has never named its roles. */
     static RoleLayout of(ClusterState state) {
         List<NodeState> voters =
@@ -53,14 +56,39 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
 
     /** The voter with the fewest guests, if the leader is the busiest and a move gains whoever is elected; else null. */
     NodeState quieterThan(NodeState leader) {
-        List<NodeState> others = voters.stream()
-                .filter(voter -> !voter.name().equals(leader.name()))
-                .toList();
+        List<NodeState> others = successorsOf(leader);
         int most = others.stream().mapToInt(RoleLayout::guests).max().orElseThrow();
-        NodeState quietest =
-                others.stream().min(Comparator.comparingInt(RoleLayout::guests)).orElseThrow();
+        NodeState quietest = quietestBeside(leader);
         boolean busiest = guests(leader) > most || guests(leader) == most && voters.size() <= MOST_TO_CHOOSE;
         return busiest && guests(quietest) < guests(leader) ? quietest : null;
+    }
+
+    /** The voter with the fewest guests among the others that may lead. */
+    NodeState quietestBeside(NodeState leader) {
+        return successorsOf(leader).stream()
+                .min(Comparator.comparingInt(RoleLayout::guests))
+                .orElseThrow();
+    }
+
+    private List<NodeState> successorsOf(NodeState leader) {
+        return voters.stream()
+                .filter(voter -> !voter.name().equals(leader.name()) && !isSlow(voter))
+                .toList();
+    }
+
+    /** Whether it is a voter without guests that was not measured to be fast enough to lead. */
+    boolean isSlow(NodeState voter) {
+        return !state.settings().mayLead(voter.name());
+    }
+
+    /** As {@link #hasRested}, for a role on a slow voter: only a move that has missed its aim is followed by a pause. */
+    boolean hasRestedBriefly() {
+        Duration now = state.clock().now();
+        return voters.stream()
+                .map(NodeState::roles)
+                .allMatch(roles -> now.minus(roles.calmSince()).compareTo(BRIEF_CALM) >= 0
+                        && (roles.rest().misses() == 0
+                                || now.compareTo(roles.rest().until()) >= 0));
     }
 
     /** Whether the layout has stood for long enough, and the pause after the last move is over. */

@@ -12,8 +12,8 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 
 /**
- * Keeps the leading roles away from the busiest node. A move has two steps, one after the other: the controller resigns and the log
- * leaders follow its successor, then the decision maker follows. No guest moves for it.
+ * Keeps the leading roles away from the busiest node, and from a slow voter. A move has two steps, one after the other: the controller
+ * resigns and the log leaders follow its successor, then the decision maker follows. No guest moves for it.
  */
 public final class RoleRules {
 
@@ -54,6 +54,14 @@ public final class RoleRules {
                         leader,
                         Reason.of("loss-rehearsed", "the loss of %s is rehearsed", leader.name()));
             }
+        } else if (layout.isSlow(leader)) {
+            if (layout.hasRestedBriefly() && layout.isWell()) {
+                move(turn, leader, LeadingRole.CONTROLLER, layout.quietestBeside(leader), tooSlow(leader));
+            }
+        } else if (layout.isSlow(decider)) {
+            if (layout.hasRestedBriefly()) {
+                gather(turn, layout);
+            }
         } else if (layout.hasRested()) {
             NodeState quieter = layout.quieterThan(leader);
             if (quieter == null) {
@@ -70,7 +78,9 @@ public final class RoleRules {
         NodeState decider = layout.decider();
         boolean gains =
                 decider != null && !leader.roles().held().decides() && guests(decider) >= Math.max(1, guests(leader));
-        if (gains && layout.isWell()) {
+        if (decider != null && layout.isSlow(decider) && layout.isWell()) {
+            move(turn, decider, LeadingRole.DECISION_MAKER, leader, tooSlow(decider));
+        } else if (gains && layout.isWell()) {
             move(
                     turn,
                     decider,
@@ -98,7 +108,7 @@ public final class RoleRules {
                     holder.name().equals(move.to()),
                     Reason.of("decision-maker-moved", "the decision maker is on %s", holder.name()));
         } else if (left && (late || layout.isWell())) {
-            boolean gained = guests(holder) < guests(from);
+            boolean gained = !layout.isSlow(holder) && (layout.isSlow(from) || guests(holder) < guests(from));
             end(
                     turn,
                     from,
@@ -118,6 +128,10 @@ public final class RoleRules {
                             move.role().words(),
                             STEP_WITHIN.toSeconds()));
         }
+    }
+
+    private static Reason tooSlow(NodeState voter) {
+        return Reason.of("too-slow-to-lead", "%s was not measured to be fast enough to lead", voter.name());
     }
 
     private static Reason loads(NodeState from, NodeState to) {

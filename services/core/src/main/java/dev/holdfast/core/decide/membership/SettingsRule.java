@@ -28,7 +28,7 @@ public final class SettingsRule {
     public static ClusterSettings firstSigned(ClusterSettings open, Map<String, String> keys, String who) {
         return new ClusterSettings(open.version() + 1, open.clusterId(), open.heartbeatTopicId(), open.voters(), open.nonVoters(),
                 open.timing(), open.coldStartWait(), open.suspectRounds(), keys, who, BEGIN_SIGNING, open.addresses(),
-                open.fencing(), open.gap());
+                open.fencing(), open.gap(), false, open.guestless());
     }
 
     /** Why these settings do not come into force; null if they do. */
@@ -119,7 +119,7 @@ public final class SettingsRule {
                         "version %s is in force; the next one is %s",
                         current.version(),
                         current.version() + 1)
-                : either(refusalOfHaste(state, current), MembershipRule.refusalOf(state, next));
+                : either(refusalOfHaste(state, current), either(MembershipRule.refusalOf(state, next), GuestlessRule.refusalOf(state, next)));
     }
 
     private static Reason either(Reason refusal, Reason other) {

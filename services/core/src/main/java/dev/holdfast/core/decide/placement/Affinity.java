@@ -236,7 +236,7 @@ public final class Affinity {
     /** The strict rule for which a guest has to leave the node that it runs on; null for none. */
     public static Reason broken(ClusterState state, GuestState guest, String node) {
         for (GuestState member : group(state, guest)) {
-            if (member != guest && member.isWanted() && !member.spec().allows(node)) {
+            if (member != guest && member.isWanted() && !member.allows(node)) {
                 return Reason.of(
                         "partner-not-allowed",
                         "it must run together with %s, which is not allowed on %s",

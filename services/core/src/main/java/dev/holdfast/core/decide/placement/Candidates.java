@@ -164,7 +164,10 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
         if (!state.isNode(name)) {
             return Answer.noNode(state, name);
         }
-        if (!guest.spec().replication().isTarget(name)) {
+        if (state.isGuestless(name)) {
+            return Reason.of("guestless-voter", "%s is a voter without guests", name);
+        }
+        if (!guest.isTarget(name)) {
             return Reason.of(
                     "not-a-target",
                     "%s is not in replication.targets %s",

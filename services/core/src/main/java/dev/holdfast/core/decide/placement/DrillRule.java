@@ -78,7 +78,7 @@ public final class DrillRule {
         }
         Runner runner = running.runner();
         return guest.replicas().entrySet().stream()
-                .filter(copy -> !copy.getKey().equals(runner.node()) && guest.spec().replication().isTarget(copy.getKey()))
+                .filter(copy -> !copy.getKey().equals(runner.node()) && guest.isTarget(copy.getKey()))
                 .map(copy -> age(state, runner, copy.getValue()))
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder());

@@ -85,7 +85,7 @@ public final class GuestLinks {
         boolean switchReturns = used(spec, state.node(best), Carrier.RETURNED::equals).isPresent();
         Predicate<Carrier> mayReturn = carrier -> carrier == Carrier.DROPPED || carrier == Carrier.DOWN && switchReturns;
         return state.settings().nodes().stream()
-                .filter(node -> state.node(node).takesGuests() && spec.allows(node) && used(spec, state.node(node), mayReturn).isPresent())
+                .filter(node -> state.node(node).takesGuests() && guest.allows(node) && used(spec, state.node(node), mayReturn).isPresent())
                 .filter(node -> guest.replicas().containsKey(node) && !guest.replicas().get(best).isAtLeast(guest.replicas().get(node)))
                 .findFirst();
     }

@@ -40,7 +40,9 @@ public final class LoadBalance {
         this.state = state;
         this.policy = policy;
         state.plans().hosts().keySet().stream()
-                .filter(node -> state.isNode(node) && state.node(node).takesGuests())
+                .filter(node -> state.isNode(node)
+                        && !state.isGuestless(node)
+                        && state.node(node).takesGuests())
                 .forEach(node ->
                         loads.put(node, share(state, node, state.load(node).demand())));
     }

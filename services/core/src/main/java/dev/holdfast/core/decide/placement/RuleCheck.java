@@ -178,8 +178,8 @@ public final class RuleCheck {
     }
 
     private List<String> nodesOf(List<GuestState> group) {
-        return state.settings().nodes().stream()
-                .filter(node -> group.stream().allMatch(member -> member.spec().allows(node)))
+        return state.settings().nodesForGuests().stream()
+                .filter(node -> group.stream().allMatch(member -> member.allows(node)))
                 .toList();
     }
 }

@@ -118,8 +118,7 @@ public final class SnapshotRules {
                     writer.name()));
         }
         Optional<NodeState> target = state.settings().nodes().stream()
-                .filter(node -> !node.equals(writer.name())
-                        && guest.spec().replication().isTarget(node))
+                .filter(node -> !node.equals(writer.name()) && guest.isTarget(node))
                 .map(state::node)
                 .filter(node -> node.isLive() && (node.poolTrouble() == null || !state.hasRules(RulesVersion.V4)))
                 .findFirst();

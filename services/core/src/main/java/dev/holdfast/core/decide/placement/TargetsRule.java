@@ -52,7 +52,7 @@ public final class TargetsRule {
     static Optional<String> formerTargetAheadOf(ClusterState state, GuestState guest, Snapshot snapshot) {
         return guest.replicas().keySet().stream()
                 .filter(node -> !snapshot.isAtLeast(guest.replicas().get(node)))
-                .filter(node -> !guest.spec().replication().isTarget(node) && state.node(node).isLive() && state.isNode(node))
+                .filter(node -> !guest.isTarget(node) && state.node(node).isLive() && state.isNode(node))
                 .min(Comparator.comparingInt(state::positionOf));
     }
 }

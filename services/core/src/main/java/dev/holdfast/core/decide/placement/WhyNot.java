@@ -42,7 +42,7 @@ public final class WhyNot {
 
     /** The order is that in which {@link Candidates} looks. */
     private static Rule ruleOf(ClusterState state, GuestState guest, NodeState node) {
-        if (!guest.spec().replication().isTarget(node.name())) {
+        if (!guest.isTarget(node.name())) {
             return Rule.PLACEMENT;
         }
         if (node.liveness() != Liveness.LIVE) {

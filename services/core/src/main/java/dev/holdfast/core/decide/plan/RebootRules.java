@@ -265,9 +265,7 @@ final class RebootRules {
     private static boolean isProtected(ClusterState state, GuestState guest, String without) {
         List<String> targets = PlanRules.nodes(
                 state,
-                node -> !node.name().equals(without)
-                        && !guest.mayRunOn(node.name())
-                        && guest.spec().allows(node.name()));
+                node -> !node.name().equals(without) && !guest.mayRunOn(node.name()) && guest.allows(node.name()));
         return targets.stream()
                         .map(guest.replicas()::get)
                         .allMatch(copy -> copy != null

@@ -173,7 +173,7 @@ final class StopRules {
                         && node.isLive()
                         && node.poolTrouble() == null
                         && !guest.liveCopies().contains(node.name())
-                        && guest.spec().replication().isTarget(node.name())
+                        && guest.isTarget(node.name())
                         && !holdsLast(guest, node.name()));
     }
 

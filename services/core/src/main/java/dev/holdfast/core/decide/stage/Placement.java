@@ -7,6 +7,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.alerts.Alerting;
 import dev.holdfast.core.decide.backup.BackupRules;
 import dev.holdfast.core.decide.fencing.WatchdogRules;
+import dev.holdfast.core.decide.membership.GuestlessRule;
 import dev.holdfast.core.decide.membership.RoleRules;
 import dev.holdfast.core.decide.placement.Agenda;
 import dev.holdfast.core.decide.placement.GuestReports;
@@ -170,6 +171,10 @@ public final class Placement implements Stage {
                         node,
                         turn.state().settings().nodes());
             }
+        }
+        Reason ofVoters = GuestlessRule.refusalOf(turn.state().settings(), change.spec());
+        if (ofVoters != null) {
+            return ofVoters;
         }
         Reason ofTargets = TargetsRule.refusalOf(turn.state(), change);
         if (ofTargets != null) {

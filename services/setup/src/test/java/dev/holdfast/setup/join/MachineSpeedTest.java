@@ -1,0 +1,30 @@
+package dev.holdfast.setup.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.setup.node.GuestsWish;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MachineSpeedTest {
+    @ParameterizedTest
+    @CsvSource({"2.0, 1, true", "1.0, 10, true", "0.99, 1, false", "2.0, 11, false"})
+    void aLeaderNeedsBothACoreAndAQuickDisk(double cores, int fsyncMillis, boolean mayLead) {
+        MachineSpeed speed = new MachineSpeed(cores, Duration.ofMillis(fsyncMillis));
+
+        assertThat(speed.mayLead()).isEqualTo(mayLead);
+        assertThat(speed.says("c")).contains(mayLead ? "fast enough" : "too slow");
+    }
+
+    @Test
+    void aWishAboutGuestsTravelsInAGreetingThatAnOlderReleaseRefuses() {
+        Greeting plain = Greeting.ofNew("c", "10.0.0.3");
+        Greeting small = plain.with(GuestsWish.NO_GUESTS);
+
+        assertThat(Greeting.read(small.fields())).isEqualTo(small);
+        assertThat(plain.fields()).containsEntry("protocol", "1");
+        assertThat(small.fields()).doesNotContainEntry("protocol", "1");
+    }
+}
