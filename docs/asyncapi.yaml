@@ -6186,7 +6186,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: replica.reports-value
       x-version: 4
-      x-derived-id: 1269844504
+      x-derived-id: 1976185541
       schema:
         type: record
         name: ReplicaReportsValue
@@ -6657,6 +6657,40 @@ components:
                                 logicalType: timestamp-millis
                             doc: 'When the target noted that. Null: it notes none.'
                             default: null
+                          - name: copy
+                            type:
+                              - 'null'
+                              - type: record
+                                name: OffsiteCopy
+                                doc: What a backup target noted of the copy that it keeps elsewhere.
+                                fields:
+                                  - name: at
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'When the newest finished copy began. Null: none is finished.'
+                                    default: null
+                                  - name: lockedUntil
+                                    type:
+                                      - 'null'
+                                      - type: long
+                                        logicalType: timestamp-millis
+                                    doc: 'Until when nobody can delete that copy. Null: it is not locked.'
+                                    default: null
+                                  - name: trouble
+                                    type:
+                                      - 'null'
+                                      - string
+                                    doc: 'What went wrong in the last run. Null: nothing.'
+                                    default: null
+                                  - name: seenAt
+                                    type:
+                                      type: long
+                                      logicalType: timestamp-millis
+                                    doc: When the node read the note, by its own clock.
+                            doc: 'Its off-site copy. Null: it notes none.'
+                            default: null
                     doc: 'What the node found out about the target. Null: nothing.'
                     default: null
               - type: record
@@ -7012,7 +7046,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1427593125
+      x-derived-id: 1894962783
       schema:
         type: record
         name: ClusterEventsValue
@@ -10179,6 +10213,40 @@ components:
                                         logicalType: timestamp-millis
                                     doc: 'When the target noted that. Null: it notes none.'
                                     default: null
+                                  - name: copy
+                                    type:
+                                      - 'null'
+                                      - type: record
+                                        name: OffsiteCopy
+                                        doc: What a backup target noted of the copy that it keeps elsewhere.
+                                        fields:
+                                          - name: at
+                                            type:
+                                              - 'null'
+                                              - type: long
+                                                logicalType: timestamp-millis
+                                            doc: 'When the newest finished copy began. Null: none is finished.'
+                                            default: null
+                                          - name: lockedUntil
+                                            type:
+                                              - 'null'
+                                              - type: long
+                                                logicalType: timestamp-millis
+                                            doc: 'Until when nobody can delete that copy. Null: it is not locked.'
+                                            default: null
+                                          - name: trouble
+                                            type:
+                                              - 'null'
+                                              - string
+                                            doc: 'What went wrong in the last run. Null: nothing.'
+                                            default: null
+                                          - name: seenAt
+                                            type:
+                                              type: long
+                                              logicalType: timestamp-millis
+                                            doc: When the node read the note, by its own clock.
+                                    doc: 'Its off-site copy. Null: it notes none.'
+                                    default: null
                             doc: 'What the node found out about the target. Null: nothing.'
                             default: null
                       - type: record
@@ -11611,7 +11679,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1495422525
+      x-derived-id: 1819707530
       schema:
         type: record
         name: ClusterStateValue
@@ -15194,6 +15262,40 @@ components:
                                         logicalType: timestamp-millis
                                     doc: 'When the target noted that. Null: it notes none.'
                                     default: null
+                                  - name: copy
+                                    type:
+                                      - 'null'
+                                      - type: record
+                                        name: OffsiteCopy
+                                        doc: What a backup target noted of the copy that it keeps elsewhere.
+                                        fields:
+                                          - name: at
+                                            type:
+                                              - 'null'
+                                              - type: long
+                                                logicalType: timestamp-millis
+                                            doc: 'When the newest finished copy began. Null: none is finished.'
+                                            default: null
+                                          - name: lockedUntil
+                                            type:
+                                              - 'null'
+                                              - type: long
+                                                logicalType: timestamp-millis
+                                            doc: 'Until when nobody can delete that copy. Null: it is not locked.'
+                                            default: null
+                                          - name: trouble
+                                            type:
+                                              - 'null'
+                                              - string
+                                            doc: 'What went wrong in the last run. Null: nothing.'
+                                            default: null
+                                          - name: seenAt
+                                            type:
+                                              type: long
+                                              logicalType: timestamp-millis
+                                            doc: When the node read the note, by its own clock.
+                                    doc: 'Its off-site copy. Null: it notes none.'
+                                    default: null
                             doc: 'What is known of the target. Null: no node has reached it.'
                             default: null
                           - name: times
@@ -15727,7 +15829,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1613038523
+      x-derived-id: 1106303648
       schema:
         type: record
         name: AuditJournalValue
@@ -18988,6 +19090,40 @@ components:
                                             - type: long
                                               logicalType: timestamp-millis
                                           doc: 'When the target noted that. Null: it notes none.'
+                                          default: null
+                                        - name: copy
+                                          type:
+                                            - 'null'
+                                            - type: record
+                                              name: OffsiteCopy
+                                              doc: What a backup target noted of the copy that it keeps elsewhere.
+                                              fields:
+                                                - name: at
+                                                  type:
+                                                    - 'null'
+                                                    - type: long
+                                                      logicalType: timestamp-millis
+                                                  doc: 'When the newest finished copy began. Null: none is finished.'
+                                                  default: null
+                                                - name: lockedUntil
+                                                  type:
+                                                    - 'null'
+                                                    - type: long
+                                                      logicalType: timestamp-millis
+                                                  doc: 'Until when nobody can delete that copy. Null: it is not locked.'
+                                                  default: null
+                                                - name: trouble
+                                                  type:
+                                                    - 'null'
+                                                    - string
+                                                  doc: 'What went wrong in the last run. Null: nothing.'
+                                                  default: null
+                                                - name: seenAt
+                                                  type:
+                                                    type: long
+                                                    logicalType: timestamp-millis
+                                                  doc: When the node read the note, by its own clock.
+                                          doc: 'Its off-site copy. Null: it notes none.'
                                           default: null
                                   doc: 'What the node found out about the target. Null: nothing.'
                                   default: null

@@ -38,7 +38,7 @@
         <executions>
           <execution>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/TestTarget*.class</include><include>**/TestBackups*.class</include><include>**/TestGuests*.class</include></includes></configuration>
+            <configuration><includes><include>**/TestTarget*.class</include><include>**/TestBackups*.class</include><include>**/TestBucket*.class</include><include>**/TestGuests*.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -50,6 +50,7 @@ class VerbCostsTest {
             replicas, replicas drop, replicate now, replicate resume,
             backup target set, backup target check, backup target list, backup target renew, backup now, backup prove,
             backup list, backup proofs, backup ls, backup get, backup thin, backup space,
+            backup copy check, backup copy run, backup copy list, backup copy fetch,
             settings show, settings set, settings gap, schemas list, schemas register,
             security list, security renew, security password, security certificate, security lifetime,
             security user add, security user list, security user role, security user remove,

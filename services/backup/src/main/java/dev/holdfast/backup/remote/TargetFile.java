@@ -2,7 +2,6 @@ package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.cluster.security.Pem;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.host.file.AtomicFile;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 /** The file that names a target. Its fields are explained in infra/examples/backup/vault.yaml. */
 public final class TargetFile {
 
+    private static final List<String> FIELDS = List.of("name", "address", "password", "certificate", "uploadLimit");
     private static final String ENDING = ".yaml";
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?");
     private static final String NAME_RULE = "must be at most 40 letters, digits and hyphens, for example vault";
@@ -35,7 +35,7 @@ public final class TargetFile {
 
     /** The same under another name, unless that is null. */
     public static Target read(Path file, String name) throws BackupException {
-        TargetYaml yaml = new TargetYaml(file);
+        TargetYaml yaml = new TargetYaml(file, "vault.yaml", FIELDS);
         String address = yaml.value("address")
                 .orElseThrow(() -> yaml.mistake("address", "is missing. Say where the backups go"));
         try {
@@ -50,7 +50,7 @@ public final class TargetFile {
                 throw yaml.mistake(field, "must be one line, without tabs");
             }
         }
-        return new Target(name(file, yaml, name), address, password, certificate(file, yaml), uploadLimit(yaml));
+        return new Target(name(file, yaml, name), address, password, yaml.certificate(), uploadLimit(yaml));
     }
 
     /** The target of that name, as it is installed on the node. */
@@ -130,26 +130,6 @@ public final class TargetFile {
                 .replaceFirst("\\..*", "")
                 .replaceAll("[^a-z0-9]+", "-");
         return chosen.orElse(NAME.matcher(ofFile).matches() ? ofFile : "backup");
-    }
-
-    private static String certificate(Path file, TargetYaml yaml) throws BackupException {
-        String value = yaml.value("certificate").orElse(null);
-        try {
-            if (value == null) {
-                return null;
-            }
-            // Without anything else that the text holds, such as a private key.
-            return Pem.encode(Pem.certificates(
-                    value.contains("-----BEGIN") ? value : TargetYaml.text(file.resolveSibling(value))));
-        } catch (BackupException unreadable) {
-            throw yaml.mistake(
-                    "certificate",
-                    "names no readable PEM file. A path that does not begin with / starts at this file's folder");
-        } catch (IllegalArgumentException unusable) {
-            throw yaml.mistake(
-                    "certificate",
-                    "holds no certificate. Give the path of a PEM file, or its text from -----BEGIN CERTIFICATE");
-        }
     }
 
     private static long uploadLimit(TargetYaml yaml) throws BackupException {

@@ -3,6 +3,7 @@ package dev.holdfast.backup.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.TargetFacts;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -13,17 +14,23 @@ public final class TargetServer {
 
     private TargetServer() {}
 
-    /** Whether it refuses to delete, and how much room it has. Changes nothing, and starts no restic. */
+    /** Whether it refuses to delete, how much room it has, and its off-site copy. Changes nothing, and starts no restic. */
     public static TargetFacts facts(Target target) throws BackupException, InterruptedException {
         TargetStore store = TargetStore.of(target);
         return switch (store) {
-            case FolderStore folder -> new TargetFacts(false, folder.freeBytes(), Instant.now());
+            case FolderStore folder -> new TargetFacts(false, folder.freeBytes(), Instant.now(), copy(store));
             case ServerStore server -> {
                 // Reading comes first: a login that may do nothing at all is refused deletion too.
                 byte[] note = server.read("_space/config").orElse(new byte[0]);
-                yield withRoom(server.refusesDeletion(), note);
+                yield withRoom(server.refusesDeletion(), note).with(copy(store));
             }
         };
+    }
+
+    private static OffsiteCopy copy(TargetStore store) throws BackupException, InterruptedException {
+        return store.read(CopyNote.FOLDER + "/config")
+                .map(note -> CopyNote.read(note, Instant.now()))
+                .orElse(null);
     }
 
     private static TargetFacts withRoom(boolean refusesDeletion, byte[] note) {

@@ -1,6 +1,7 @@
 package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.cluster.security.Pem;
 import dev.holdfast.core.backup.BackupFailure.Kind;
 import dev.holdfast.spec.yaml.Problem;
 import dev.holdfast.spec.yaml.Problems;
@@ -13,25 +14,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The fields of a target's file. No message quotes the file or its parser, because any part of a broken line may be a secret. */
+/** The fields of a target's or copy's file. No message quotes the file or its parser: any part of a broken line may be a secret. */
 final class TargetYaml {
-
-    private static final List<String> FIELDS = List.of("name", "address", "password", "certificate", "uploadLimit");
 
     private final Path file;
     private final YamlSection fields;
 
-    TargetYaml(Path file) throws BackupException {
+    TargetYaml(Path file, String example, List<String> known) throws BackupException {
         this.file = file;
         String spaced = text(file)
                 .replaceAll("(?m)^(\\h*[\\w-]+:)\\h+", "$1 ")
                 .replaceAll("(?m)^\t+", "  ")
                 .replaceAll("(?m)\t+$", "");
         Problems problems = new Problems(file.toString()).withoutValues();
-        this.fields = YamlDocument.parse(spaced, "infra/examples/backup/vault.yaml", problems)
-                .map(top -> top.only(FIELDS.toArray(String[]::new)))
+        this.fields = YamlDocument.parse(spaced, "infra/examples/backup/" + example, problems)
+                .map(top -> top.only(known.toArray(String[]::new)))
                 .orElse(null);
-        for (String field : fields == null ? List.<String>of() : FIELDS) {
+        for (String field : fields == null ? List.<String>of() : known) {
             if (fields.written(field).isPresent() && fields.hasMarkup(field)) {
                 fields.refuse(field, null, "needs one value. Put it in single quotes");
             }
@@ -39,7 +38,7 @@ final class TargetYaml {
         if (!problems.isEmpty()) {
             Problem first = problems.all().getFirst();
             // Even a plain name may be a part of a password.
-            String field = first.field().isEmpty() || FIELDS.contains(first.field()) ? first.field() : "this";
+            String field = first.field().isEmpty() || known.contains(first.field()) ? first.field() : "this";
             throw unusable(new Problem(first.file(), first.line(), field, null, first.rule()).toString());
         }
     }
@@ -52,6 +51,27 @@ final class TargetYaml {
     BackupException mistake(String field, String rule) {
         int line = value(field).isPresent() ? fields.line(field) : 0;
         return unusable(new Problem(file.toString(), line, field, null, rule).toString());
+    }
+
+    /** PEM text; null if the field is missing. */
+    String certificate() throws BackupException {
+        String value = value("certificate").orElse(null);
+        try {
+            if (value == null) {
+                return null;
+            }
+            // Without anything else that the text holds, such as a private key.
+            return Pem.encode(
+                    Pem.certificates(value.contains("-----BEGIN") ? value : text(file.resolveSibling(value))));
+        } catch (BackupException unreadable) {
+            throw mistake(
+                    "certificate",
+                    "names no readable PEM file. A path that does not begin with / starts at this file's folder");
+        } catch (IllegalArgumentException unusable) {
+            throw mistake(
+                    "certificate",
+                    "holds no certificate. Give the path of a PEM file, or its text from -----BEGIN CERTIFICATE");
+        }
     }
 
     /** One line of such a file. */

@@ -10,9 +10,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /** The user and group of a folder. What root writes into it is handed to them, or the server could not read it. */
-record Ownership(int user, int group) {
+public record Ownership(int user, int group) {
 
-    static Ownership of(Path folder) throws IOException {
+    public static Ownership of(Path folder) throws IOException {
         return new Ownership(
                 (int) Files.getAttribute(folder, "unix:uid"), (int) Files.getAttribute(folder, "unix:gid"));
     }
@@ -29,7 +29,7 @@ record Ownership(int user, int group) {
         }
     }
 
-    void giveAll(Path tree) throws IOException {
+    public void giveAll(Path tree) throws IOException {
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {

@@ -41,7 +41,7 @@ final class Reserve {
         if (bytes == 0 || spareBytes() < bytes || (Files.exists(file()) && Files.size(file()) >= bytes)) {
             return;
         }
-        Path file = Space.folder(served).resolve(file().getFileName());
+        Path file = ServedNote.folder(served, Space.FOLDER).resolve(file().getFileName());
         byte[] block = new byte[BLOCK];
         SplittableRandom random = new SplittableRandom();
         Files.deleteIfExists(file);

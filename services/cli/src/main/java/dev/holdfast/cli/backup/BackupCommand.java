@@ -24,5 +24,6 @@ import picocli.CommandLine.Command;
             // .
             BackupThin.class,
             BackupSpace.class,
+            BackupCopyCommand.class,
         })
 public final class BackupCommand extends Group implements TopCommand {}

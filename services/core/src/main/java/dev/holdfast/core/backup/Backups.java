@@ -1,7 +1,9 @@
 package dev.holdfast.core.backup;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A guest's backups as the log shows them. All of them are on {@code cluster.events}.
@@ -61,6 +63,13 @@ public record Backups(
     /** Whether the last proof of that backup failed. */
     public boolean hasFailedItsProof(Backup backup) {
         return times != null && times.bad().contains(backup.id());
+    }
+
+    /** What the newest backup among these, which have one target, has learned of its off-site copy. */
+    public static Optional<OffsiteCopy> newestCopy(Stream<Backups> ofTarget) {
+        return ofTarget.filter(each -> each.target != null && !each.recent.isEmpty())
+                .max(Comparator.comparing(each -> each.recent.getLast().at()))
+                .map(each -> each.target.copy());
     }
 
     public Optional<Backup> newest() {

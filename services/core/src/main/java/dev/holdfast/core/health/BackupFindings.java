@@ -4,12 +4,16 @@ import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +37,10 @@ public final class BackupFindings {
         /** The newest backup lacks files. */
         INCOMPLETE,
         DELETION_ALLOWED,
-        LONG_NOT_PROVEN
+        LONG_NOT_PROVEN,
+        /** The last run of the target's off-site copy went wrong. Of a target's guests, only the first has this and the next. */
+        COPY_FAILED,
+        COPY_LATE
     }
 
     private BackupFindings() {}
@@ -43,18 +50,36 @@ public final class BackupFindings {
         if (guest.backups() == null || guest.spec().backup() == null || guest.removing()) {
             return List.of();
         }
+        OffsiteCopy copy = copy(state, guest);
         return Stream.of(Problem.values())
-                .filter(problem -> has(problem, guest.backups(), state.clock().now()))
+                .filter(problem ->
+                        has(problem, guest.backups(), copy, state.clock().now()))
                 .toList();
     }
 
     static List<Finding> of(ClusterState state, GuestState guest) {
         return problems(state, guest).stream()
-                .map(problem -> finding(problem, guest))
+                .map(problem -> finding(problem, state, guest))
                 .toList();
     }
 
-    private static boolean has(Problem problem, Backups backups, Duration now) {
+    /** The newest news of the target's copy, for the first of its guests: one trouble gives one alert. */
+    private static OffsiteCopy copy(ClusterState state, GuestState guest) {
+        Predicate<GuestState> sharesTarget = other -> other.backups() != null
+                && other.spec().backup() != null
+                && !other.removing()
+                && other.spec().backup().to().equals(guest.spec().backup().to());
+        Collection<GuestState> all = state.guests().values();
+        if (!state.hasRules(RulesVersion.V4)
+                || all.stream()
+                        .anyMatch(other -> other.name().compareTo(guest.name()) < 0 && sharesTarget.test(other))) {
+            return null;
+        }
+        return Backups.newestCopy(all.stream().filter(sharesTarget).map(GuestState::backups))
+                .orElse(null);
+    }
+
+    private static boolean has(Problem problem, Backups backups, OffsiteCopy copy, Duration now) {
         BackupTimes times = backups.times();
         return switch (problem) {
             case PROOF_FAILED ->
@@ -70,6 +95,8 @@ public final class BackupFindings {
                 times != null
                         && times.unprovenSince() != null
                         && now.minus(times.unprovenSince()).compareTo(LONG) >= 0;
+            case COPY_FAILED -> copy != null && copy.trouble() != null;
+            case COPY_LATE -> copy != null && copy.wasLate();
         };
     }
 
@@ -89,7 +116,7 @@ public final class BackupFindings {
                 };
     }
 
-    private static Finding finding(Problem problem, GuestState guest) {
+    private static Finding finding(Problem problem, ClusterState state, GuestState guest) {
         String name = guest.name();
         Backups backups = guest.backups();
         BackupFailure failure = backups.failure();
@@ -147,7 +174,20 @@ public final class BackupFindings {
                                 + waiting(backups),
                         "fix the cause, then run 'backup prove " + name + "'; 'guest set " + name
                                 + " backup.prove=none' turns proofs off");
+            case COPY_FAILED ->
+                ofCopy(guest, "has a problem: " + copy(state, guest).trouble());
+            case COPY_LATE ->
+                ofCopy(guest, "is older than " + DurationText.of(OffsiteCopy.LATE_AFTER) + ", or its lock has ended");
         };
+    }
+
+    private static Finding ofCopy(GuestState guest, String says) {
+        return Finding.warning(
+                Finding.Area.BACKUP,
+                guest.name(),
+                "The off-site copy of target " + guest.spec().backup().to() + " " + says,
+                "at the target, read 'journalctl -u holdfast-backup-copy', fix the cause and start that unit; then run 'backup now "
+                        + guest.name() + "' here");
     }
 
     private static String detail(Proof proof) {

@@ -5,6 +5,7 @@ import dev.holdfast.backup.remote.RunOptions;
 import dev.holdfast.backup.remote.Target;
 import dev.holdfast.backup.remote.TargetServer;
 import dev.holdfast.core.backup.TargetFacts;
+import dev.holdfast.view.backup.BackupText;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What a target that was reached, opened and written to says of itself. */
@@ -51,6 +53,10 @@ public record BackupTargetReport(Target target, TargetFacts facts, List<String> 
                     "Warning: with http the login crosses the network in clear text. The backups are encrypted. Use https if you can.");
         }
         lines.add(room(now));
+        if (facts.copy() != null) {
+            lines.add(BackupText.offsite(facts.copy(), now));
+            Optional.ofNullable(facts.copy().trouble()).ifPresent(trouble -> lines.add("Warning: " + trouble + "."));
+        }
         lines.add("Guests with a repository: " + (guests.isEmpty() ? "none yet" : String.join(", ", guests)) + ".");
         return String.join("\n", lines);
     }
@@ -61,7 +67,8 @@ public record BackupTargetReport(Target target, TargetFacts facts, List<String> 
                 .and("refusesDeletion", facts.refusesDeletion())
                 .and("freeBytes", facts.freeBytes())
                 .and("freeAt", facts.freeAt() == null ? null : facts.freeAt().toString())
-                .and("guests", guests);
+                .and("guests", guests)
+                .and("copy", facts.copy() == null ? null : BackupText.fields(facts.copy()));
     }
 
     private String room(Instant now) {

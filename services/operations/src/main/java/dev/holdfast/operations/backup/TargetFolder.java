@@ -1,6 +1,9 @@
 package dev.holdfast.operations.backup;
 
 import dev.holdfast.backup.BackupException;
+import dev.holdfast.backup.Progress;
+import dev.holdfast.backup.offsite.Copying;
+import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.backup.remote.TargetFile;
 import dev.holdfast.backup.thin.Known;
 import dev.holdfast.backup.thin.Thinned;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +46,7 @@ public record TargetFolder(Path folder, Consumer<String> progress) {
             List<String> guests = Thinning.guests(served);
             requireAmong(guests, "--accept-shorter-keep", options.acceptShorter());
             requireAmong(guests, "--remove-unknown", options.removeUnknown());
-            if (Files.isRegularFile(served.resolve("config"))) {
-                throw Failure.badInput(folder + " is one guest's repository. Name the folder above it");
-            }
+            requireAbove(served);
             Thinning.Settings settings = new Thinning.Settings(
                     served,
                     password(options.target()),
@@ -58,6 +60,33 @@ public record TargetFolder(Path folder, Consumer<String> progress) {
                     .run(known == null ? askCluster(connect) : KnownBackups.in(known));
         } catch (IOException failed) {
             throw failure(failed);
+        }
+    }
+
+    /** Brings the off-site copy up to date. The target's file gives the password with which the repositories are checked. */
+    public Copying.Result copy(CopyPlace place, Path target, Path state, Set<String> acceptLoss, Progress transfer)
+            throws InterruptedException {
+        Path served = served(folder);
+        try {
+            requireOutside(state, served);
+            requireAbove(served);
+            Path to = Path.of(place.address());
+            if (place.isFolder()
+                    && Files.exists(to)
+                    && (to.toRealPath().startsWith(served) || served.startsWith(to.toRealPath()))) {
+                throw Failure.badInput("the copy's folder " + to + " and " + folder
+                        + " lie in each other. Give the copy a disk of its own");
+            }
+            Copying.Settings settings = new Copying.Settings(served, password(target), place, state, acceptLoss);
+            return new Copying(settings, Instant.now(), transfer, progress).run();
+        } catch (IOException failed) {
+            throw failure(failed);
+        }
+    }
+
+    private void requireAbove(Path served) {
+        if (Files.isRegularFile(served.resolve("config"))) {
+            throw Failure.badInput(folder + " is one guest's repository. Name the folder above it");
         }
     }
 

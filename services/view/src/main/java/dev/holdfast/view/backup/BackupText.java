@@ -3,9 +3,11 @@ package dev.holdfast.view.backup;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupProgress;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.output.Wording;
@@ -40,6 +42,25 @@ public final class BackupText {
 
     public static String failed(String guest, BackupFailure failure) {
         return "The backup of " + guest + " failed on node " + failure.node() + ": " + free(failure.reason());
+    }
+
+    /** The age of a target's off-site copy and its lock, in a sentence. */
+    public static String offsite(OffsiteCopy copy, Instant now) {
+        if (copy.at() == null) {
+            return "Off-site copy: none is finished.";
+        }
+        String lock = copy.lockedUntil() == null
+                ? "not locked"
+                : (copy.lockedUntil().isAfter(now) ? "locked until " : "its lock ENDED at ") + time(copy.lockedUntil());
+        return "Off-site copy: " + age(copy.at(), now) + " old, " + lock + ".";
+    }
+
+    /** The same for programs. */
+    public static Fields fields(OffsiteCopy copy) {
+        return Fields.of("at", copy.at())
+                .and("lockedUntil", copy.lockedUntil())
+                .and("trouble", copy.trouble() == null ? null : free(copy.trouble()))
+                .and("seenAt", copy.seenAt());
     }
 
     /** A receipt: the verdict, then a line for each fact that is known. */

@@ -2,6 +2,8 @@ package dev.holdfast.view.backup;
 
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
+import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
@@ -22,9 +24,17 @@ import java.util.stream.Stream;
  * @param free bytes; null if the target notes none, and so is {@code freeAt}
  * @param weekly bytes that are added in a week; null until a guest has a backup after its first
  * @param uncounted guests that have no backup after their first yet
+ * @param copy null if the target notes no off-site copy
  */
 public record TargetRoom(
-        String target, boolean reached, Long free, Instant freeAt, Long weekly, int uncounted, Instant now) {
+        String target,
+        boolean reached,
+        Long free,
+        Instant freeAt,
+        Long weekly,
+        int uncounted,
+        OffsiteCopy copy,
+        Instant now) {
 
     /** What to do if a target notes no free space. */
     public static final String REMEDY = "run './holdfast backup space' at the target, every hour";
@@ -63,6 +73,7 @@ public record TargetRoom(
                 newest.map(TargetFacts::freeAt).orElse(null),
                 weekly,
                 guests.size() - rates.size(),
+                Backups.newestCopy(guests.stream().map(GuestBackups::backups)).orElse(null),
                 guests.getFirst().now());
     }
 
@@ -135,7 +146,15 @@ public record TargetRoom(
     /** All of it. */
     public String sentence() {
         return ("Target " + target + ": " + space() + ". " + forecast()).strip()
-                + (notesNoSpace() ? " To do: " + REMEDY + "." : "");
+                + (notesNoSpace() ? " To do: " + REMEDY + "." : "")
+                + (copy == null ? "" : " " + offsite());
+    }
+
+    /** Whole sentences on the off-site copy; empty if there is none. Nodes read the target's note only when they back up. */
+    public String offsite() {
+        return copy == null
+                ? ""
+                : BackupText.offsite(copy, now) + " A node read this " + BackupText.age(copy.seenAt(), now) + " ago.";
     }
 
     Fields fields() {
@@ -144,6 +163,7 @@ public record TargetRoom(
                 .and("freeAt", freeAt)
                 .and("addedBytesPerWeek", weekly)
                 .and("weeksLeft", weeks())
-                .and("uncountedGuests", uncounted);
+                .and("uncountedGuests", uncounted)
+                .and("copy", copy == null ? null : BackupText.fields(copy));
     }
 }

@@ -17,6 +17,7 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.guest.BackupPolicy;
@@ -145,6 +146,19 @@ class BackupLinesTest {
                                 + "Left out: 1 guest without a second backup.");
         assertThat(room(at(new TargetFacts(true, 7_350 * MIB, day(-52)), THREE)))
                 .contains("noted 56 days ago", "about 2 weeks");
+    }
+
+    @Test
+    void theOffsiteCopyIsShownFromTheNewestBackupWithTheAgeOfThatNews() {
+        TargetFacts facts = new TargetFacts(true, null, null);
+        GuestBackups older = at(facts.with(new OffsiteCopy(day(0), day(3), null, day(0))), List.of(backup(0, MIB)));
+        GuestBackups newer = at(facts.with(new OffsiteCopy(day(3), day(40), null, day(4))), THREE);
+
+        assertThat(room(older, newer))
+                .endsWith("Off-site copy: 38 h old, locked until " + BackupText.time(day(40))
+                        + ". A node read this 14 h ago.");
+        assertThat(room(older)).contains("4 days old, its lock ENDED at " + BackupText.time(day(3)));
+        assertThat(room(older, at(facts, THREE))).doesNotContain("Off-site");
     }
 
     @Test

@@ -288,7 +288,7 @@ final class AlertConditions {
         for (BackupFindings.Problem problem : BackupFindings.problems(state, guest)) {
             Duration grace = switch (problem) {
                 case PROOF_FAILED -> Duration.ZERO;
-                case LATE, INCOMPLETE, DELETION_ALLOWED, LONG_NOT_PROVEN -> USUAL;
+                case LATE, INCOMPLETE, DELETION_ALLOWED, LONG_NOT_PROVEN, COPY_FAILED, COPY_LATE -> USUAL;
                 case TARGET_UNREACHABLE, TARGET_FULL, BACKUP_FAILED -> RETRIED;
             };
             add(own(Kind.BACKUP, guest), AlertWords.backups(guest, problem), grace);

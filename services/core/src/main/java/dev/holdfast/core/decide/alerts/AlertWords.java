@@ -166,6 +166,8 @@ final class AlertWords {
             case DELETION_ALLOWED -> WARNING + "target " + target + " lets nodes delete the backups of guest " + name;
             case INCOMPLETE -> "The newest backup of guest " + name + " lacks files";
             case LONG_NOT_PROVEN -> WARNING + "no backup of guest " + name + " could be proven for a day";
+            case COPY_FAILED -> "The off-site copy of target " + target + " has a problem";
+            case COPY_LATE -> "The off-site copy of target " + target + " is late";
         };
     }
 

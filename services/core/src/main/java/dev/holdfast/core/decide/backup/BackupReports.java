@@ -4,7 +4,9 @@ import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
+import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
@@ -84,6 +86,13 @@ final class BackupReports {
         return StoredText.of(Passwords.masked(StoredText.of(text, 2 * LONGEST_TEXT)), LONGEST_TEXT);
     }
 
+    private static TargetFacts bounded(TargetFacts facts) {
+        OffsiteCopy copy = facts == null ? null : facts.copy();
+        return copy == null || copy.trouble() == null
+                ? facts
+                : facts.with(new OffsiteCopy(copy.at(), copy.lockedUntil(), text(copy.trouble()), copy.seenAt()));
+    }
+
     private static BackupProgress bounded(BackupProgress progress) {
         return new BackupProgress(
                 StoredText.masked(text(progress.step())), Math.max(0, progress.done()), Math.max(0, progress.total()));
@@ -126,7 +135,7 @@ final class BackupReports {
                 backup.isIncomplete() ? text(backup.leftOut()) : null);
         turn.decide(
                 Rule.OWN_REPORT,
-                new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, made.target()));
+                new BackupEvent.BackupFiled(guest, order.number(), order.commandId(), kept, bounded(made.target())));
     }
 
     private static BackupEvent failed(
