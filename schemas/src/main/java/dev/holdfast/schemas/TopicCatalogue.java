@@ -78,13 +78,13 @@ public final class TopicCatalogue {
 
     public static final Topic GUEST_REPORTS = new Topic(
             "guest.reports",
-            "the guest; the node for a ReadinessReport or HostReport",
+            "the guest; the node for a ReadinessReport, HostReport or IsoReport",
             "the recovery service of each node",
             "What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests a node could start.",
             false,
             false,
             List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport",
-                    "ActionPerformed", "HostReport", "VolumeChecked"),
+                    "ActionPerformed", "HostReport", "VolumeChecked", "IsoReport"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

@@ -12,6 +12,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
@@ -34,7 +35,7 @@ final class RecordTypes {
                     NodeMessage.class, ClusterSettings.class, RegisteredSchemas.class, RaiseRules.class, GuestSpecChange.class,
                     OperatorCommand.class,
                     GuestEvent.GuestCommand.class, GuestReport.class, FenceEvent.PowerOrder.class, FenceReport.class,
-                    AlertReport.class, ReadinessReport.class, HostReport.class, FenceCheck.class, PowerOnReport.class,
+                    AlertReport.class, ReadinessReport.class, HostReport.class, FenceCheck.class, PowerOnReport.class, IsoReport.class,
                     GuestEvent.ReplicaCommand.class, ReplicaReport.class, BackupReport.class, Decision.class, ClusterView.class,
                     Progress.class, JournalHead.class, NodeState.class, GuestState.class, JournalEntry.class, DeadLetter.class)
             .flatMap(Binding::recordsOf)

@@ -8,6 +8,7 @@ import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.input.Consumed;
@@ -103,7 +104,8 @@ public record Slice(long first, long last, String before, Set<String> guests, Se
                 // A node reports its readiness under its own name.
                 || topic.equals(TopicCatalogue.GUEST_REPORTS.name())
                         && !(inputs.read(Consumed.of(input)).input().body() instanceof ReadinessReport)
-                        && !(inputs.read(Consumed.of(input)).input().body() instanceof HostReport)) {
+                        && !(inputs.read(Consumed.of(input)).input().body() instanceof HostReport)
+                        && !(inputs.read(Consumed.of(input)).input().body() instanceof IsoReport)) {
             guests.add(key);
         }
     }

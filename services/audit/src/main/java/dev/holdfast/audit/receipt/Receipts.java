@@ -251,7 +251,7 @@ public final class Receipts {
             case NodeEvent about -> ranOn.test(about.node());
             case ClusterEvent.CommandAnswered answer -> answer.target().equals(guest);
             case AttentionEvent _ -> false;
-            case PlanEvent _, ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
+            case PlanEvent _, ClusterEvent.IsoOrdered _, ClusterEvent.SettingsApplied _, ClusterEvent.ClusterFrozen _, ClusterEvent.ClusterThawed _,
                     ClusterEvent.DecisionsSuspended _, ClusterEvent.DecisionsResumed _,
                     ClusterEvent.ColdStartNoticed _, ClusterEvent.ColdStartEnded _ -> true;
         };

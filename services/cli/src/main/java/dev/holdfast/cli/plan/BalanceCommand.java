@@ -3,20 +3,16 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.TopCommand;
-import dev.holdfast.core.decide.placement.LoadBalance;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.plan.BalancePolicy;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.operations.plan.BalancePreview;
 import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -72,10 +68,7 @@ public final class BalanceCommand extends ChangingVerb implements TopCommand {
     public Integer call() {
         return operate(change, context -> {
             ClusterState state = new StateReader(context.access()).state();
-            BalancePolicy policy = policy(
-                    state.plans().balancing() == null
-                            ? BalancePolicy.DEFAULT
-                            : state.plans().balancing().policy());
+            BalancePolicy policy = policy(BalancePreview.policyOf(state));
             return wanted == null || dryRun
                     ? show(state, policy)
                     : Change.show(
@@ -100,31 +93,15 @@ public final class BalanceCommand extends ChangingVerb implements TopCommand {
     }
 
     private int show(ClusterState state, BalancePolicy policy) {
-        LoadBalance load = new LoadBalance(state, policy);
-        boolean isOn = state.plans().balancing() != null;
-        Fields fields =
-                Fields.of("on", isOn).and("loadPercent", load.loads()).and("imbalancePercent", load.imbalance());
-        List<String> lines =
-                new ArrayList<>(List.of("Balancing is " + (isOn ? "on" : "off") + ". Policy: " + policy + "."));
-        load.loads().forEach((node, percent) -> lines.add("  " + node + ": load " + percent + " %"));
-        List<LoadBalance.Step> steps = Stream.generate(load::next)
-                .takeWhile(Optional::isPresent)
-                .limit(policy.limit())
-                .map(Optional::get)
-                .toList();
-        steps.forEach(step -> lines.add(step.guest() + " would move from " + step.from() + " to " + step.to()
-                + ", because " + step.cause().text() + "."));
-        if (steps.isEmpty()) {
-            lines.add("Nothing would move: the imbalance is " + load.imbalance() + " %, "
-                    + (load.isUneven()
-                            ? "but no move that is allowed lowers it by a tenth."
-                            : "and the policy is not met."));
-        }
+        BalancePreview preview = BalancePreview.of(state, policy);
+        Fields fields = Fields.of("on", preview.isOn())
+                .and("loadPercent", preview.loads())
+                .and("imbalancePercent", preview.imbalance());
         return done(
-                String.join("\n", lines),
+                String.join("\n", preview.lines()),
                 fields.and(
                         "moves",
-                        steps.stream()
+                        preview.steps().stream()
                                 .map(step -> Fields.of("guest", step.guest())
                                         .and("from", step.from())
                                         .and("to", step.to())

@@ -1,14 +1,16 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.IsoAction;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Incarnation;
 
 /** A decision about the cluster as a whole. */
 public sealed interface ClusterEvent extends Event
         permits ClusterEvent.SettingsApplied, ClusterEvent.SettingsRefused, ClusterEvent.ClusterFrozen,
                 ClusterEvent.ClusterThawed, ClusterEvent.DecisionsSuspended, ClusterEvent.DecisionsResumed,
                 ClusterEvent.ColdStartNoticed, ClusterEvent.ColdStartEnded, ClusterEvent.RecordRefused,
-                ClusterEvent.CommandAnswered, ClusterEvent.RulesRaised, AttentionEvent, PlanEvent {
+                ClusterEvent.CommandAnswered, ClusterEvent.RulesRaised, ClusterEvent.IsoOrdered, AttentionEvent, PlanEvent {
 
     @Override
     default String entity() {
@@ -36,6 +38,21 @@ public sealed interface ClusterEvent extends Event
         @Override
         public String summary() {
             return "rules version " + version.number() + " is in force, raised by " + who;
+        }
+    }
+
+    /** That node admits one connection about an ISO image. It does nothing without that connection. */
+    record IsoOrdered(
+            String node, Incarnation incarnation, String command, String who, IsoAction action, String name, long bytes, String viewer)
+            implements ClusterEvent {
+
+        @Override
+        public String summary() {
+            return who + switch (action) {
+                case STORE -> " uploads " + name + " to ";
+                case SEND -> " copies " + name + " from ";
+                case DELETE -> " deletes " + name + " on ";
+            } + node;
         }
     }
 

@@ -70,7 +70,7 @@ public final class Fold {
                 state.withColdStart(new ColdStart(
                         true, state.coldStart().returned(), state.coldStart().since()));
             case ClusterEvent.ColdStartEnded ended -> state.withColdStart(null);
-            case ClusterEvent.RecordRefused refused -> state;
+            case ClusterEvent.RecordRefused _, ClusterEvent.IsoOrdered _ -> state;
             case ClusterEvent.CommandAnswered answered -> state.withAnswered(remembering(state, answered.commandId()));
             case PlanEvent plan -> PlanFold.apply(state, plan);
             case AttentionEvent attention -> AttentionFold.apply(state, attention);

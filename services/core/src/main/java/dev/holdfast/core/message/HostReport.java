@@ -44,6 +44,12 @@ public record HostReport(
         this(node, incarnation, facts, runtime, usage, order, failure, Map.of());
     }
 
+    /** Without what the schemas of release 0.3 have no place for. */
+    public HostReport asOfRelease3() {
+        HostFacts known = facts.with(HostFacts::charging, false).with(HostFacts::isos, List.of());
+        return new HostReport(node, incarnation, known, runtime, usage, order, failure);
+    }
+
     @Override
     public String summary() {
         return node + " reports on its host; its UPS " + facts.ups().says();

@@ -271,6 +271,13 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      */
     public record TestWatchdog(String node) implements NodeRequest {}
 
+    /**
+     * Has the node admit one connection about an ISO image.
+     *
+     * @param viewer SHA-256 of the public key that it admits
+     */
+    public record RequestIso(String node, IsoAction action, String name, long bytes, String viewer) implements NodeRequest {}
+
     /** What is asked about claims and alerts. It changes nothing of what runs where. */
     public sealed interface AttentionRequest extends Request {
 

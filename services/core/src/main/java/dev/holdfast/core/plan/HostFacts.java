@@ -16,7 +16,8 @@ public record HostFacts(
         List<String> mayRun,
         UpsStatus ups,
         String problem,
-        boolean charging)
+        boolean charging,
+        List<IsoImage> isos)
         implements Buildable<HostFacts> {
 
     /** How a {@link #problem} with the wall clock begins. */
@@ -30,6 +31,19 @@ public record HostFacts(
 
     public HostFacts {
         mayRun = List.copyOf(mayRun);
+        isos = List.copyOf(isos);
+    }
+
+    /** Of a host without ISO images. */
+    public HostFacts(
+            Usage capacity,
+            boolean mayPowerOff,
+            boolean mayReboot,
+            List<String> mayRun,
+            UpsStatus ups,
+            String problem,
+            boolean charging) {
+        this(capacity, mayPowerOff, mayReboot, mayRun, ups, problem, charging, List.of());
     }
 
     /** Of a host that waits for no charge. */

@@ -3,6 +3,7 @@ package dev.holdfast.core.readiness;
 import dev.holdfast.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -40,7 +41,21 @@ public final class FailoverForecast {
         }
     }
 
+    /**
+     * What the loss of one node means for another.
+     *
+     * @param arriving the guests that would come to it
+     * @param memoryLeft bytes that further machines could have there afterwards; empty if it has not said what it has
+     * @param gaps the guests of the lost node that no node would take
+     */
+    public record Share(List<String> arriving, OptionalLong memoryLeft, List<Gap> gaps) {}
+
     private FailoverForecast() {}
+
+    /** @param lost null for things as they are */
+    public static Share shareOf(ClusterState state, String node, String lost) {
+        return new SupposedPlacement(state, Set.of()).shareOf(state.node(node), lost);
+    }
 
     /** The gaps, in the order of the nodes and then of the guests' names. */
     public static List<Gap> of(ClusterState state) {

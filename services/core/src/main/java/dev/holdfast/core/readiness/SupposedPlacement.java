@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Where the guests are, and where they would go. Works out one {@link FailoverForecast}. */
@@ -76,9 +78,11 @@ final class SupposedPlacement {
 
     /** The guests of that node that no other would take. Changes nothing. */
     List<Gap> afterLossOf(String lost) {
+        return afterLossOf(lost, new HashMap<>(loads), new HashMap<>(homes));
+    }
+
+    private List<Gap> afterLossOf(String lost, Map<String, Load> after, Map<String, String> places) {
         List<Gap> gaps = new ArrayList<>();
-        Map<String, Load> after = new HashMap<>(loads);
-        Map<String, String> places = new HashMap<>(homes);
         homes.forEach((name, home) -> {
             if (home.equals(lost)) {
                 GuestState guest = state.guests().get(name);
@@ -88,6 +92,26 @@ final class SupposedPlacement {
             }
         });
         return gaps;
+    }
+
+    /** Changes nothing. */
+    FailoverForecast.Share shareOf(NodeState node, String lost) {
+        Map<String, Load> after = new HashMap<>(loads);
+        Map<String, String> places = new HashMap<>(homes);
+        List<Gap> gaps = afterLossOf(lost, after, places);
+        List<String> arriving = homes.keySet().stream()
+                .filter(guest -> homes.get(guest).equals(lost) && node.name().equals(places.get(guest)))
+                .toList();
+        Load load = after.getOrDefault(node.name(), Load.NONE);
+        OptionalLong left = LongStream.concat(
+                        Stream.ofNullable(node.host()).mapToLong(host -> host.bytesForMachines() - load.bytes()),
+                        NodeChecks.isCurrent(node) ? LongStream.of(leftForStart(node, load)) : LongStream.empty())
+                .min();
+        return new FailoverForecast.Share(arriving, left, gaps);
+    }
+
+    private static long leftForStart(NodeState node, Load load) {
+        return node.readiness().memoryBytes() - load.bytes() - load.machines() * NodeChecks.QEMU_BYTES;
     }
 
     private List<String> others(GuestState guest, String home) {
@@ -180,11 +204,7 @@ final class SupposedPlacement {
     /** Placement counts against all memory of the node, the start against what is left of it. */
     private static long missingBytes(NodeState node, boolean isCurrent, Load load) {
         long forPlacement = node.host() == null ? 0 : load.bytes() - node.host().bytesForMachines();
-        long forStart = isCurrent
-                ? load.bytes()
-                        + load.machines() * NodeChecks.QEMU_BYTES
-                        - node.readiness().memoryBytes()
-                : 0;
+        long forStart = isCurrent ? -leftForStart(node, load) : 0;
         return Math.max(forPlacement, forStart);
     }
 

@@ -8,6 +8,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.OperatorCommand;
@@ -66,6 +67,7 @@ record Impossible(String field, String found, String reason) {
             case GuestReport report -> report.guest();
             case ReadinessReport report -> report.node();
             case HostReport report -> report.node();
+            case IsoReport report -> report.node();
             case FenceReport report -> report.node();
             case FenceCheck check -> check.node();
             case PowerOnReport report -> report.node();

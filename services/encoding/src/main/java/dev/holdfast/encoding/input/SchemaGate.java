@@ -7,6 +7,7 @@ import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.RaiseRules;
@@ -66,6 +67,7 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.StorageRequest
                         || command.request() instanceof OperatorCommand.FenceRequest
                         || command.request() instanceof OperatorCommand.RequestAction
+                        || command.request() instanceof OperatorCommand.RequestIso
                         || command.request() instanceof OperatorCommand.Switchover move
                                 && (move.cold() || move.live() || move.bytesPerSecond() != 0)
                         || command.request() instanceof OperatorCommand.PlanRequest
@@ -73,7 +75,7 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null;
             case FenceReport report -> report.order() != 0;
-            case FenceCheck _, HostReport _, RaiseRules _ -> true;
+            case FenceCheck _, HostReport _, IsoReport _, RaiseRules _ -> true;
             case ReplicaReport.DeletionReport _,
                     ReplicaReport.DiskSizes _,
                     ReplicaReport.MirrorReport _,

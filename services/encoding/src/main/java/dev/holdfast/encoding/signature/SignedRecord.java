@@ -6,6 +6,7 @@ import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.ReadinessReport;
@@ -48,6 +49,7 @@ public final class SignedRecord {
             case NodeMessage message -> Optional.of(message.node());
             case GuestReport report -> Optional.of(report.node());
             case HostReport report -> Optional.of(report.node());
+            case IsoReport report -> Optional.of(report.node());
             case ReadinessReport report -> Optional.of(report.node());
             case ReplicaReport report -> Optional.of(report.node());
             case BackupReport report -> Optional.of(report.node());

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
+import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.GuestState;
@@ -35,6 +36,7 @@ public final class HostService implements AutoCloseable {
     private static final Duration TURN = Duration.ofSeconds(1);
     private static final Duration STOOD_STILL = Duration.ofSeconds(3);
     private static final Duration ASKS_AGENTS_EVERY = Duration.ofSeconds(30);
+    private static final Duration LISTS_ISOS_EVERY = Duration.ofSeconds(2);
     private static final int REPEATS_EVERY = 5;
     private static final int MEASURES_EVERY = 60;
 
@@ -51,6 +53,7 @@ public final class HostService implements AutoCloseable {
     private final Usage capacity = new Usage(
             1000L * Runtime.getRuntime().availableProcessors(), NodeMemory.now().total());
     private final Poller<Map<String, List<String>>> addresses;
+    private final Poller<List<IsoImage>> isos;
     private final Thread thread;
     private Map<String, Usage> usage = Map.of();
     private long measuredAt;
@@ -69,6 +72,7 @@ public final class HostService implements AutoCloseable {
             Supplier<Plans> plans,
             Supplier<Collection<GuestState>> guests,
             LongSupplier updates,
+            Supplier<List<IsoImage>> isos,
             GuardClient guard,
             TopicWriter<HostReport> topic) {
         this.node = node;
@@ -82,6 +86,7 @@ public final class HostService implements AutoCloseable {
         this.clockDoubt = new ClockDoubt(folder.secrets());
         this.addresses = new Poller<>(
                 "addresses", ASKS_AGENTS_EVERY, Map.of(), before -> MachineAddresses.of(guests.get(), node, before));
+        this.isos = new Poller<>("isos", LISTS_ISOS_EVERY, List.of(), _ -> isos.get());
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
     }
 
@@ -135,13 +140,14 @@ public final class HostService implements AutoCloseable {
                 read.allowed().run(),
                 read.ups().status(),
                 stayedOn != null ? "the host did not go off: " + stayedOn : problem,
-                read.ups().isCharging());
+                read.ups().isCharging(),
+                isos.newest());
     }
 
     private void report(long turn, HostPower.Reading read)
             throws ExecutionException, InterruptedException, TimeoutException {
         HostOrders.Outcome outcome = orders.outcome();
-        HostReport report = new HostReport(
+        HostReport whole = new HostReport(
                 node.node(),
                 node.incarnation(),
                 facts(read, outcome),
@@ -150,6 +156,8 @@ public final class HostService implements AutoCloseable {
                 outcome.order(),
                 outcome.failure(),
                 addresses.newest());
+        // Under the schemas of 0.3, the UPS and the orders must still be reported.
+        HostReport report = topic.carries(whole) ? whole : whole.asOfRelease3();
         // By what follows a report, the host knows that the log still works.
         boolean asksLog = orders.awaitsReboot() || read.isLow() && turn % REPEATS_EVERY == 0;
         if (!topic.carries(report)) {
@@ -174,6 +182,7 @@ public final class HostService implements AutoCloseable {
     @Override
     public void close() {
         addresses.close();
+        isos.close();
         thread.interrupt();
     }
 }

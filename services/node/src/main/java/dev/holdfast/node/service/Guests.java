@@ -10,8 +10,10 @@ import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.core.agent.RunningGuests;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.message.AlertReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.fencing.FenceService;
@@ -32,6 +34,8 @@ import dev.holdfast.node.host.HostService;
 import dev.holdfast.recovery.NodeFacts;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
+import dev.holdfast.recovery.action.IsoOrders;
+import dev.holdfast.recovery.action.IsoStore;
 import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.inject.Singleton;
@@ -57,6 +61,7 @@ record Guests(
         AlertOrders alerts,
         FenceService fencing,
         ReadinessChecks readiness,
+        IsoDecisions isoDecisions,
         HostPower power)
         implements Follower.Service {
 
@@ -85,10 +90,10 @@ record Guests(
         OrderFiles kept = OrderFiles.of(facts, ServiceName.RECOVERY, incarnation, encoder(), decoder);
         Producer<byte[], byte[]> reports = clients.reports("reports");
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
+        ViewerPort viewers = new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS));
         RecoveryService service = new RecoveryService(
                 node, guard, clients.reader("guest-commands"), decoder,
-                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN,
-                new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS)));
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN, viewers);
         service.keepOrdersIn(kept);
         service.begin(present.orders().get(TopicCatalogue.GUEST_COMMANDS.name()));
         service.awaitVolumes(() -> log.guests().values());
@@ -99,9 +104,15 @@ record Guests(
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
+        TopicWriter<IsoReport> isoReports = new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder());
+        IsoOrders isos = new IsoOrders(
+                facts.node(), incarnation, new IsoStore(folder.root().resolveSibling(IsoImage.FOLDER), facts.node()), viewers,
+                report -> isoReports.send(report.node(), report));
+        isoDecisions.handTo(isos);
         HostService host = new HostService(node, folder, power, () -> log.cluster().map(ClusterView::plans).orElse(Plans.NONE),
-                () -> log.guests().values(), log::updates, guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
-        return new Running(service, watch, host, alerts, fencing, reports);
+                () -> log.guests().values(), log::updates, isos::images, guard,
+                new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()));
+        return new Running(service, watch, host, isos, alerts, fencing, reports);
     }
 
     private RecordEncoder encoder() {
@@ -131,7 +142,7 @@ record Guests(
     }
 
     private record Running(
-            RecoveryService service, ReadinessWatch watch, HostService host, AlertOrders alerts, FenceService fencing,
+            RecoveryService service, ReadinessWatch watch, HostService host, IsoOrders isos, AlertOrders alerts, FenceService fencing,
             Producer<byte[], byte[]> reports)
             implements Follower.Work {
 
@@ -151,6 +162,7 @@ record Guests(
             // Before the producer that it writes with.
             watch.close();
             host.close();
+            isos.close();
             fencing.end();
             alerts.end();
             service.close();

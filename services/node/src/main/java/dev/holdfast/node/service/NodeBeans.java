@@ -270,10 +270,12 @@ final class NodeBeans {
     @Bean(preDestroy = "close")
     @Singleton
     DecisionWatch decisionWatch(
-            RecordDecoder decoder, Tally tally, AlertOrders alerts, FenceService fencing, ReadinessChecks readiness, IdsFirst ids) {
+            RecordDecoder decoder, Tally tally, AlertOrders alerts, FenceService fencing, ReadinessChecks readiness, IdsFirst ids,
+            IsoDecisions isos) {
         Consumer<Decision> counting = tally::decided;
         return new DecisionWatch(
-                decoder, counting.andThen(fencing::see).andThen(alerts::see).andThen(readiness::see), ids::follow, System::nanoTime);
+                decoder, counting.andThen(fencing::see).andThen(alerts::see).andThen(readiness::see).andThen(isos::see),
+                ids::follow, System::nanoTime);
     }
 
     @Bean(preDestroy = "close")

@@ -7,6 +7,7 @@ import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -37,9 +38,18 @@ final class Staging implements AutoCloseable {
         Files.createDirectories(noteFile.getParent());
         this.lock = FileChannel.open(
                 noteFile.resolveSibling(guest + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (lock.tryLock() == null) {
+        if (!takes(lock)) {
             lock.close();
             throw Failure.failed("another restore or import of " + guest + " is under way");
+        }
+    }
+
+    /** A console runs several restores in one process. */
+    private static boolean takes(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException heldHere) {
+            return false;
         }
     }
 

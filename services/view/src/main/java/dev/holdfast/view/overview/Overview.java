@@ -10,6 +10,7 @@ import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.ClusterState;
@@ -101,6 +102,11 @@ public record Overview(
     /** Whether each running guest could fail over, by its name; empty if what was read is old. */
     public Map<String, Protection> protection() {
         return isCurrent() ? Protection.of(NodeChecks.aged(state, clocks())) : Map.of();
+    }
+
+    /** What the loss of another node would bring to that one; for a null {@code lost}, what it has left now. */
+    public FailoverForecast.Share shareOf(String node, String lost) {
+        return FailoverForecast.shareOf(NodeChecks.aged(state, clocks()), node, lost);
     }
 
     /** Whether what is shown may be called live. */

@@ -10,6 +10,7 @@ import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
+import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
@@ -60,9 +61,16 @@ public final class HostReports {
         String problem = report.facts().problem() == null
                 ? null
                 : StoredText.masked(report.facts().problem());
+        List<IsoImage> isos = report.facts().isos().stream()
+                .filter(IsoImage::isWellFormed)
+                .limit(IsoImage.MOST)
+                .toList();
         HostState now = new HostState(
                 node.incarnation().boot(),
-                report.facts().with(HostFacts::ups, ups).with(HostFacts::problem, problem),
+                report.facts()
+                        .with(HostFacts::ups, ups)
+                        .with(HostFacts::problem, problem)
+                        .with(HostFacts::isos, isos),
                 isNews || before == null ? state.clock().now() : before.since(),
                 before != null && before.drained());
         if (!now.equals(before)) {

@@ -11,6 +11,7 @@ import dev.holdfast.core.decide.placement.ActionRules;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.placement.DrillRule;
 import dev.holdfast.core.decide.placement.GuestMaintenance;
+import dev.holdfast.core.decide.placement.IsoRules;
 import dev.holdfast.core.decide.placement.LiveMoves;
 import dev.holdfast.core.decide.placement.Migrations;
 import dev.holdfast.core.decide.placement.SeenRule;
@@ -66,6 +67,7 @@ public final class Commands {
             case OperatorCommand.SnapshotCommand _ -> onGuest(turn, command, guest -> SnapshotRules.answer(turn, guest, command));
             case OperatorCommand.RequestAction action ->
                 ActionRules.order(turn, command, action).ifPresent(refusal -> answer(turn, command, refusal));
+            case OperatorCommand.RequestIso iso -> IsoRules.order(turn, command, iso).ifPresent(refusal -> answer(turn, command, refusal));
             case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
             case OperatorCommand.DeclareGuest _, OperatorCommand.ConfirmOff _ -> { }
             case OperatorCommand.DrainNode _ -> onNode(turn, command, node -> NodeCommands.drain(turn, node));

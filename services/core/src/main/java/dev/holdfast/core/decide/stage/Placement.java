@@ -11,6 +11,7 @@ import dev.holdfast.core.decide.membership.GuestlessRule;
 import dev.holdfast.core.decide.membership.RoleRules;
 import dev.holdfast.core.decide.placement.Agenda;
 import dev.holdfast.core.decide.placement.GuestReports;
+import dev.holdfast.core.decide.placement.IsoRules;
 import dev.holdfast.core.decide.placement.NextStep;
 import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.decide.placement.ReplicaReports;
@@ -29,6 +30,7 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
@@ -61,6 +63,7 @@ public final class Placement implements Stage {
             case GuestReport report -> GuestReports.take(turn, report);
             case ReadinessReport report -> ReadinessRules.take(turn, report);
             case HostReport report -> HostReports.take(turn, report);
+            case IsoReport report -> IsoRules.answer(turn, report);
             case ReplicaReport report -> ReplicaReports.take(turn, report);
             default -> { }
         }
