@@ -157,6 +157,8 @@ channels:
         $ref: '#/components/messages/guest.reports.HostReport'
       VolumeChecked:
         $ref: '#/components/messages/guest.reports.VolumeChecked'
+      IsoReport:
+        $ref: '#/components/messages/guest.reports.IsoReport'
     bindings:
       kafka:
         topic: guest.reports
@@ -470,6 +472,7 @@ operations:
       - $ref: '#/channels/guest.reports/messages/ActionPerformed'
       - $ref: '#/channels/guest.reports/messages/HostReport'
       - $ref: '#/channels/guest.reports/messages/VolumeChecked'
+      - $ref: '#/channels/guest.reports/messages/IsoReport'
   sendFenceCommands:
     action: send
     channel:
@@ -828,7 +831,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -850,7 +853,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -872,7 +875,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -894,7 +897,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -916,7 +919,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -938,7 +941,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -961,7 +964,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -983,7 +986,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -1005,7 +1008,7 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -1027,7 +1030,29 @@ components:
         kafka:
           key:
             type: string
-            description: 'UTF-8: the guest; the node for a ReadinessReport or HostReport.'
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
+          schemaIdLocation: payload
+          schemaIdPayloadEncoding: confluent
+          schemaLookupStrategy: TopicNameStrategy
+          bindingVersion: 0.5.0
+    guest.reports.IsoReport:
+      name: IsoReport
+      title: IsoReport
+      summary: What a node says to an IsoOrdered.
+      headers:
+        allOf:
+          - $ref: '#/components/schemas/CloudEventHeaders'
+          - type: object
+            properties:
+              ce_type:
+                const: dev.holdfast.IsoReport
+      payload:
+        $ref: '#/components/schemas/guest.reports-value'
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: 'UTF-8: the guest; the node for a ReadinessReport, HostReport or IsoReport.'
           schemaIdLocation: payload
           schemaIdPayloadEncoding: confluent
           schemaLookupStrategy: TopicNameStrategy
@@ -3624,7 +3649,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: operator.commands-value
       x-version: 6
-      x-derived-id: 1426973359
+      x-derived-id: 1407386366
       schema:
         type: record
         name: OperatorCommandsValue
@@ -4219,6 +4244,32 @@ components:
                                     doc: Whether guests move too that have an outage by it.
                             doc: 'Its settings. Null: off.'
                             default: null
+                      - type: record
+                        name: RequestIso
+                        doc: Have a node admit one connection about an ISO image. It is answered when the node has reported.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: action
+                            type:
+                              type: enum
+                              name: IsoAction
+                              doc: 'What a node does with an ISO image. STORE: receive it. SEND: send it. DELETE: delete it.'
+                              symbols:
+                                - STORE
+                                - SEND
+                                - DELETE
+                            doc: What is to be done.
+                          - name: name
+                            type: string
+                            doc: Name of the image's file.
+                          - name: bytes
+                            type: long
+                            doc: Size of the image, in bytes.
+                          - name: viewer
+                            type: string
+                            doc: SHA-256 of the public key that the node admits, in hexadecimal.
                     doc: What is asked.
                   - name: seen
                     type:
@@ -5224,14 +5275,14 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.reports-value
       x-version: 4
-      x-derived-id: 1703667894
+      x-derived-id: 1357161678
       schema:
         type: record
         name: GuestReportsValue
         namespace: dev.holdfast
         doc: 'What became of guests: started, stopped, start or stop failed, and whether the service answers. Also which guests
-          a node could start. Written by: the recovery service of each node. Key: the guest; the node for a ReadinessReport
-          or HostReport.'
+          a node could start. Written by: the recovery service of each node. Key: the guest; the node for a ReadinessReport,
+          HostReport or IsoReport.'
         fields:
           - name: summary
             type: string
@@ -5570,6 +5621,22 @@ components:
                           type: boolean
                           doc: Whether its UPS has mains power, and too little charge for another outage.
                           default: false
+                        - name: isos
+                          type:
+                            type: array
+                            items:
+                              type: record
+                              name: IsoImage
+                              doc: An ISO image that a node keeps for the drives of machines.
+                              fields:
+                                - name: path
+                                  type: string
+                                  doc: Its absolute path on that node.
+                                - name: bytes
+                                  type: long
+                                  doc: Its size, in bytes.
+                          doc: The ISO images that it keeps.
+                          default: []
                     doc: What it has and allows.
                   - name: runtimeMs
                     type:
@@ -5625,6 +5692,25 @@ components:
                       - string
                     doc: 'What is wrong, with the path, for people. Null: nothing.'
                     default: null
+              - type: record
+                name: IsoReport
+                doc: What a node says to an IsoOrdered.
+                fields:
+                  - name: node
+                    type: string
+                    doc: Name of the node.
+                  - name: incarnation
+                    type: Incarnation
+                    doc: The incarnation of that node.
+                  - name: command
+                    type: string
+                    doc: Id of the command that asked for it.
+                  - name: open
+                    type: boolean
+                    doc: Whether it waits for the connection.
+                  - name: detail
+                    type: string
+                    doc: The answer to the command.
             doc: 'What is said: one of the records this topic carries.'
     fence.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -7046,7 +7132,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1894962783
+      x-derived-id: 1559324471
       schema:
         type: record
         name: ClusterEventsValue
@@ -11545,6 +11631,22 @@ components:
                                         type: boolean
                                         doc: Whether its UPS has mains power, and too little charge for another outage.
                                         default: false
+                                      - name: isos
+                                        type:
+                                          type: array
+                                          items:
+                                            type: record
+                                            name: IsoImage
+                                            doc: An ISO image that a node keeps for the drives of machines.
+                                            fields:
+                                              - name: path
+                                                type: string
+                                                doc: Its absolute path on that node.
+                                              - name: bytes
+                                                type: long
+                                                doc: Its size, in bytes.
+                                        doc: The ISO images that it keeps.
+                                        default: []
                                   doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
                                 - name: sinceNs
                                   type: long
@@ -11673,13 +11775,48 @@ components:
                           - name: reason
                             type: string
                             doc: What has lasted too long.
+                      - type: record
+                        name: IsoOrdered
+                        doc: The order to admit one connection about an ISO image. Nothing is done without that connection.
+                        fields:
+                          - name: node
+                            type: string
+                            doc: Name of the node.
+                          - name: incarnation
+                            type: Incarnation
+                            doc: The incarnation of that node.
+                          - name: command
+                            type: string
+                            doc: Id of the command that asked for it.
+                          - name: who
+                            type: string
+                            doc: Who asked for it.
+                          - name: action
+                            type:
+                              type: enum
+                              name: IsoAction
+                              doc: 'What a node does with an ISO image. STORE: receive it. SEND: send it. DELETE: delete it.'
+                              symbols:
+                                - STORE
+                                - SEND
+                                - DELETE
+                            doc: What is to be done.
+                          - name: name
+                            type: string
+                            doc: Name of the image's file.
+                          - name: bytes
+                            type: long
+                            doc: Size of the image, in bytes.
+                          - name: viewer
+                            type: string
+                            doc: SHA-256 of the public key that the node admits, in hexadecimal.
                     doc: What was decided.
             doc: 'What is said: one of the records this topic carries.'
     cluster.state-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.state-value
       x-version: 9
-      x-derived-id: 1819707530
+      x-derived-id: 2058791096
       schema:
         type: record
         name: ClusterStateValue
@@ -12592,6 +12729,22 @@ components:
                                           type: boolean
                                           doc: Whether its UPS has mains power, and too little charge for another outage.
                                           default: false
+                                        - name: isos
+                                          type:
+                                            type: array
+                                            items:
+                                              type: record
+                                              name: IsoImage
+                                              doc: An ISO image that a node keeps for the drives of machines.
+                                              fields:
+                                                - name: path
+                                                  type: string
+                                                  doc: Its absolute path on that node.
+                                                - name: bytes
+                                                  type: long
+                                                  doc: Its size, in bytes.
+                                          doc: The ISO images that it keeps.
+                                          default: []
                                     doc: Its last report. Its UPS is LOW from when the runtime is short until the power returns.
                                   - name: sinceNs
                                     type: long
@@ -15829,7 +15982,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1106303648
+      x-derived-id: 1137801155
       schema:
         type: record
         name: AuditJournalValue
@@ -20431,6 +20584,22 @@ components:
                                               type: boolean
                                               doc: Whether its UPS has mains power, and too little charge for another outage.
                                               default: false
+                                            - name: isos
+                                              type:
+                                                type: array
+                                                items:
+                                                  type: record
+                                                  name: IsoImage
+                                                  doc: An ISO image that a node keeps for the drives of machines.
+                                                  fields:
+                                                    - name: path
+                                                      type: string
+                                                      doc: Its absolute path on that node.
+                                                    - name: bytes
+                                                      type: long
+                                                      doc: Its size, in bytes.
+                                              doc: The ISO images that it keeps.
+                                              default: []
                                         doc: Its last report. Its UPS is LOW from when the runtime is short until the power
                                           returns.
                                       - name: sinceNs
@@ -20561,6 +20730,42 @@ components:
                                 - name: reason
                                   type: string
                                   doc: What has lasted too long.
+                            - type: record
+                              name: IsoOrdered
+                              doc: The order to admit one connection about an ISO image. Nothing is done without that connection.
+                              fields:
+                                - name: node
+                                  type: string
+                                  doc: Name of the node.
+                                - name: incarnation
+                                  type: Incarnation
+                                  doc: The incarnation of that node.
+                                - name: command
+                                  type: string
+                                  doc: Id of the command that asked for it.
+                                - name: who
+                                  type: string
+                                  doc: Who asked for it.
+                                - name: action
+                                  type:
+                                    type: enum
+                                    name: IsoAction
+                                    doc: 'What a node does with an ISO image. STORE: receive it. SEND: send it. DELETE: delete
+                                      it.'
+                                    symbols:
+                                      - STORE
+                                      - SEND
+                                      - DELETE
+                                  doc: What is to be done.
+                                - name: name
+                                  type: string
+                                  doc: Name of the image's file.
+                                - name: bytes
+                                  type: long
+                                  doc: Size of the image, in bytes.
+                                - name: viewer
+                                  type: string
+                                  doc: SHA-256 of the public key that the node admits, in hexadecimal.
                           doc: What was decided.
                     doc: The decision, as it stands on cluster.events.
               - type: record

@@ -15,6 +15,7 @@
 <link rel="stylesheet" href="/assets/console.css">
 <link rel="stylesheet" href="/assets/history.css">
 <link rel="stylesheet" href="/assets/act.css">
+<link rel="stylesheet" href="/assets/hosts.css">
 @if(frame.visitor() != null)
 <script defer src="/webjars/htmx.org/2.0.10/dist/htmx.min.js"></script>
 <script defer src="/assets/console.js"></script>

@@ -1,5 +1,5 @@
-@import dev.holdfast.console.http.Link
 @import dev.holdfast.console.manage.Task
+@import dev.holdfast.console.manage.TaskSubject
 @import dev.holdfast.console.page.Frame
 @import java.util.List
 @import java.util.Map
@@ -7,11 +7,23 @@
 @param Task task
 @param List<Task.Field> fields
 @param Map<String, String> values
+@param List<String> notes
+@param TaskSubject subject
 @param String problem
 @template.layout(frame = frame, content = @`
 <section class="act panel narrow stack">
   <h1>${frame.title()}</h1>
   <p class="${task.hurts() ? "notice warn" : null}">${task.effect()}</p>
+  @if(!notes.isEmpty())
+    <ul class="act-facts" id="notes">
+      @for(String note : notes)
+        <li>${note}</li>
+      @endfor
+    </ul>
+  @endif
+  @if(task == Task.CREATE || task == Task.DISC)
+    <p><a href="/isos">Upload an ISO image</a> first, if the nodes lack yours.</p>
+  @endif
   @if(!problem.isEmpty())
     <p class="act-error" role="alert">${problem}</p>
   @endif
@@ -19,8 +31,10 @@
     <input type="hidden" name="token" value="${frame.visitor().token()}">
     <input type="hidden" name="do" value="${task.word()}">
     <input type="hidden" name="id" value="${values.get("id")}">
-    @if(!task.makesGuest())
+    @if(task.about() == Task.About.GUEST)
       <input type="hidden" name="guest" value="${values.get("guest")}">
+    @elseif(task.about() == Task.About.ISO)
+      <input type="hidden" name="image" value="${values.get("image")}">
     @endif
     @for(Task.Field field : fields)
       @if(field.choices().isEmpty())
@@ -35,8 +49,8 @@
           @for(String choice : field.choices())
             <label>
               <input type="radio" name="${field.name()}" value="${choice}"
-                checked="${choice.equals(values.getOrDefault(field.name(), field.choices().getFirst()))}">
-              ${choice}
+                checked="${choice.equals(values.getOrDefault(field.name(), field.first()))}">
+              ${field.captions().getOrDefault(choice, choice)}
             </label>
           @endfor
         </fieldset>
@@ -44,7 +58,7 @@
     @endfor
     <p class="buttons">
       <button class="${task.hurts() ? "danger" : "primary"}">${task.makesGuest() ? "Go on" : task.label()}</button>
-      <a class="button" href="${task.makesGuest() ? "/guests" : Link.to("/guest", "name", values.get("guest"))}">Cancel</a>
+      <a class="button" href="${subject.link()}">Cancel</a>
     </p>
   </form>
 </section>

@@ -27,6 +27,7 @@
   @endif
   @if(address.path().equals("/guests") && address.at() == null)
     @template.page.buttons(buttons = Task.buttons(null, frame.visitor()))
+    <p class="more"><a href="/isos">ISO images</a></p>
   @endif
 </section>
 `)

@@ -8,6 +8,7 @@
 @template.page.top(screen = screen, address = address)
 $unsafe{screen.html("subject")}
 $unsafe{screen.html("needs")}
+$unsafe{screen.html("capacity")}
 <section id="guests" class="panel" aria-labelledby="guests-h">
   <h2 id="guests-h">Guests</h2>
   $unsafe{screen.html("guest-list")}

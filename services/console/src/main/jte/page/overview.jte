@@ -24,6 +24,7 @@ $unsafe{screen.html("needs")}
       <h2 id="nodes-h">Nodes</h2>
       $unsafe{screen.html("node-list")}
     </section>
+    $unsafe{screen.html("work")}
     $unsafe{screen.html("alerts")}
   </div>
 </div>

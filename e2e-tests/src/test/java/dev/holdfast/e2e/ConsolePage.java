@@ -161,6 +161,20 @@ record ConsolePage(Tab tab) {
         }
     }
 
+    /** No sideways scrolling at a phone's and a desk's width. Keeps a picture of the whole page at each. */
+    void photograph(String picture) throws Exception {
+        for (int width : List.of(390, 1280)) {
+            tab.resize(width, 480, false);
+            int height = tab.evaluate("document.documentElement.scrollHeight").asInt();
+            tab.resize(width, height, false);
+            String name = picture + "-" + (width == 390 ? "phone" : "wide");
+            tab.photograph(PICTURES.resolve(name + ".png"));
+            assertThat(tab.evaluate("document.documentElement.scrollWidth").asInt())
+                    .as(name)
+                    .isLessThanOrEqualTo(width);
+        }
+    }
+
     private List<String> strings(String expression) throws Exception {
         return tab.evaluate(expression).valueStream().map(JsonNode::asText).toList();
     }

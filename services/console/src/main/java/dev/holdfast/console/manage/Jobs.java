@@ -7,6 +7,7 @@ import dev.holdfast.console.live.Recent;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.read.ClusterAccess;
@@ -40,6 +41,10 @@ public final class Jobs {
         this.data = data;
     }
 
+    Path data() {
+        return data;
+    }
+
     /** Only its own session finds a job. */
     Optional<Job> find(Request request) {
         return jobs.get(key(request));
@@ -63,7 +68,7 @@ public final class Jobs {
                         true,
                         new TaskRun(new OperationContext(operator, form.visitor()::connect, data, job), form)
                                 .run(task));
-            } catch (Failure failed) {
+            } catch (Failure | RequestRefused failed) {
                 job.end(false, failed.getMessage());
             } catch (RuntimeException unexpected) {
                 LOG.error("{} failed", task, unexpected);
@@ -105,6 +110,12 @@ public final class Jobs {
             return done -> progress = what + ": " + Size.of(done) + " of " + Size.of(bytes);
         }
 
+        @Override
+        public ProgressListener.Transfer transfer() {
+            return (step, done, total) ->
+                    progress = step + ": " + Size.of(done) + (total == 0 ? "" : " of " + Size.of(total));
+        }
+
         synchronized void end(boolean well, String result) {
             result.lines().forEach(this);
             succeeded = well;
@@ -124,6 +135,8 @@ public final class Jobs {
                     task.word(),
                     "guest",
                     form.parameter("guest").orElse(""),
+                    "image",
+                    form.parameter("image").orElse(""),
                     "id",
                     form.parameter("id").orElse(""));
             return new AnswerPage(

@@ -12,7 +12,6 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.live.Recent;
 import dev.holdfast.console.page.Frame;
-import dev.holdfast.core.state.GuestState;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -26,7 +25,6 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -68,7 +66,7 @@ final class TaskController {
     HttpResponse<String> send(@RequestAttribute Request request) {
         String id = request.parameter("id").orElse("");
         if (jobs.find(request).isEmpty()) {
-            Optional<String> problem = fields(request).stream()
+            Optional<String> problem = formOf(request).fields().stream()
                     .flatMap(field -> problem(field, request).stream())
                     .findFirst();
             if (problem.isEmpty()
@@ -92,10 +90,12 @@ final class TaskController {
                 .orElseThrow(() -> new Refusal(404, "The console no longer knows this task. See the page Events."));
         Reading reading = readings.now();
         AnswerPage page = job.page(reading.secrets()::masked);
-        String guest = job.form.parameter("guest").orElse("").strip();
-        boolean isThere = job.task != Task.REMOVE
-                && reading.overview() != null
-                && reading.overview().state().guests().containsKey(guest);
+        TaskSubject subject = TaskSubject.of(
+                job.task,
+                job.form,
+                guest -> job.task != Task.REMOVE
+                        && reading.overview() != null
+                        && reading.overview().state().guests().containsKey(guest));
         MutableHttpResponse<String> html = Responses.page(
                 "act/answer.jte",
                 Map.of(
@@ -104,11 +104,11 @@ final class TaskController {
                         "page",
                         page,
                         "asked",
-                        job.task.label() + " (guest " + guest + ")",
+                        job.task.label() + (subject.name().isEmpty() ? "" : ": " + subject.name()),
                         "subject",
-                        isThere ? "guest " + guest : "the guests",
+                        subject.page(),
                         "back",
-                        isThere ? Link.to("/guest", "name", guest) : "/guests"));
+                        subject.link()));
         return page.waits() ? html.header("Refresh", "1") : html;
     }
 
@@ -124,7 +124,7 @@ final class TaskController {
     }
 
     /** @throws Refusal unless this visitor may do the task now */
-    private List<Task.Field> fields(Request request) {
+    private TaskForm formOf(Request request) {
         Task task = Task.of(request);
         request.visitor().require(task.role());
         Reading reading = readings.now();
@@ -132,27 +132,27 @@ final class TaskController {
             throw new Refusal(
                     409, "The console has no current data, so it changes nothing. The overview shows what is wrong.");
         }
-        GuestState guest = task.makesGuest()
-                ? null
-                : reading.overview()
-                        .state()
-                        .guests()
-                        .get(request.parameter("guest").orElse(""));
-        if (!task.fits(guest)) {
-            throw new Refusal(409, "The state of that guest does not allow this any more. Go back to see that state.");
+        TaskForm form = new TaskForm(task, reading.overview().state(), request);
+        if (!form.fits()) {
+            throw new Refusal(
+                    409,
+                    "The state of " + (task.about() == Task.About.GUEST ? "that guest" : "the cluster")
+                            + " does not allow this any more. Go back to see that state.");
         }
-        return task.fields(guest, request.visitor());
+        return form;
     }
 
     private MutableHttpResponse<String> form(Request request, Map<String, String> typed, String problem) {
         Task task = Task.of(request);
-        List<Task.Field> fields = fields(request);
+        TaskForm form = formOf(request);
+        TaskSubject subject = TaskSubject.of(task, request, form.state().guests()::containsKey);
         Map<String, String> values = new HashMap<>(typed);
         values.put("id", UUID.randomUUID().toString());
         values.put("guest", request.parameter("guest").orElse(""));
+        request.parameter("image").ifPresent(image -> values.put("image", image));
         values.put("who", acts.nameOf(request));
         issued.put(values.get("id"), readings.now().at());
-        String title = task.label() + (task.makesGuest() ? "" : ": " + values.get("guest"));
+        String title = task.label() + (task.makesGuest() || subject.name().isEmpty() ? "" : ": " + subject.name());
         return Responses.page(
                 "manage/task.jte",
                 Map.of(
@@ -161,7 +161,11 @@ final class TaskController {
                         "task",
                         task,
                         "fields",
-                        fields,
+                        form.fields(),
+                        "notes",
+                        form.notes(),
+                        "subject",
+                        subject,
                         "values",
                         values,
                         "problem",

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record Address(Scope scope, String search, Show show, int page) {
 
-    static final List<String> PATHS = List.of("/", "/guests", "/guest", "/node", "/copies", "/events");
+    static final List<String> PATHS = List.of("/", "/guests", "/guest", "/node", "/copies", "/events", "/isos");
 
     private static final int LONGEST_TEXT = 200;
 
@@ -101,6 +101,7 @@ public record Address(Scope scope, String search, Show show, int page) {
             case "/guests" -> "Guests";
             case "/copies" -> "Copies";
             case "/events" -> "Events";
+            case "/isos" -> "ISO images";
             default -> "";
         };
     }

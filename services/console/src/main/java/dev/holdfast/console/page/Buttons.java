@@ -8,8 +8,10 @@ import dev.holdfast.console.manage.Task;
 import dev.holdfast.console.manage.ViewKind;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.iso.KnownIso;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The buttons for one visitor: none on old data and none in the past. */
 record Buttons(Acts acts, Situation situation, Visitor visitor) {
@@ -31,7 +33,18 @@ record Buttons(Acts acts, Situation situation, Visitor visitor) {
     }
 
     List<Button> forBackups(String guest) {
-        return offered(reading -> acts.forBackups(reading, visitor, guest));
+        return offered(reading -> Stream.concat(
+                        acts.forBackups(reading, visitor, guest).stream(),
+                        Task.ofBackups(situation.state().guests().get(guest), visitor).stream())
+                .toList());
+    }
+
+    List<Button> forIso(KnownIso iso) {
+        return offered(_ -> Task.of(iso, situation.state(), visitor));
+    }
+
+    List<Button> forPlannedWork() {
+        return offered(_ -> Task.of(situation.state().plans(), visitor));
     }
 
     List<Button> forNode(String node) {

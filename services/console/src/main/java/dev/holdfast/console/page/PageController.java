@@ -74,6 +74,11 @@ public final class PageController {
         return page("/node", "node", request);
     }
 
+    @Get("/isos")
+    HttpResponse<String> isos(@RequestAttribute Request request) {
+        return page("/isos", "isos", request);
+    }
+
     @Get(uris = {"/guests", "/copies", "/events"})
     HttpResponse<String> list(@RequestAttribute Request request) {
         return page(request.path().replaceFirst("/$", ""), "list", request);
@@ -95,10 +100,10 @@ public final class PageController {
                 title(address, situation),
                 request.visitor(),
                 moment == null ? address.stream() : null,
-                path.equals("/guest") ? "/guests" : path,
+                path.equals("/guest") || path.equals("/isos") ? "/guests" : path,
                 address.at());
-        Map<String, Object> parameters =
-                Map.of("frame", frame, "address", address, "screen", screen, "notices", notices);
+        Map<String, Object> parameters = Map.of(
+                "frame", frame, "address", address, "screen", screen, "notices", notices, "who", acts.nameOf(request));
         return Responses.page("page/" + template + ".jte", parameters)
                 .status(isMissing(address, situation) ? 404 : 200);
     }

@@ -44,7 +44,15 @@ final class Sections {
         List<Part> parts = new ArrayList<>(
                 switch (address.path()) {
                     case "/" ->
-                        List.of(needs(), guests(), nodes(), targets(), alerts(), events(NEWEST_EVENTS), outages());
+                        List.of(
+                                needs(),
+                                guests(),
+                                nodes(),
+                                work(),
+                                targets(),
+                                alerts(),
+                                events(NEWEST_EVENTS),
+                                outages());
                     case "/guest" ->
                         List.of(
                                 guest(),
@@ -55,8 +63,9 @@ final class Sections {
                                 backups(),
                                 events(NEWEST_EVENTS),
                                 outages());
-                    case "/node" -> List.of(node(), needs(), guests(), events(NEWEST_EVENTS));
+                    case "/node" -> List.of(node(), needs(), capacity(), guests(), events(NEWEST_EVENTS));
                     case "/guests" -> List.of(guests());
+                    case "/isos" -> List.of(part("iso-list", "isoList", "rows", IsoRow.all(buttons)));
                     case "/copies" -> List.of(copies());
                     default -> List.of(events(ROWS));
                 });
@@ -211,6 +220,22 @@ final class Sections {
                         "buttons",
                         buttons.forNode(node.name())))
                 .orElseGet(() -> part("subject", "missing"));
+    }
+
+    private Part capacity() {
+        return part(
+                "capacity",
+                "capacity",
+                "capacity",
+                situation.overview().nodes().stream()
+                        .filter(node -> node.name().equals(address.name()))
+                        .findFirst()
+                        .map(node -> Capacity.of(node, situation))
+                        .orElse(null));
+    }
+
+    private Part work() {
+        return part("work", "work", "facts", WorkPanel.facts(situation), "buttons", buttons.forPlannedWork());
     }
 
     private Part list(String id, String template, Paging paging, Stream<Part> rows) {

@@ -59,6 +59,7 @@ final class Site {
             case "/" -> pages.overview(request);
             case "/guest" -> pages.guest(request);
             case "/node" -> pages.node(request);
+            case "/isos" -> pages.isos(request);
             default -> pages.list(request);
         };
     }

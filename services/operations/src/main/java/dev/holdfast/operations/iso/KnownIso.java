@@ -24,7 +24,7 @@ public record KnownIso(IsoImage image, List<String> nodes, List<String> lacking)
                         .thenComparing(IsoImage::path)
                         .thenComparingLong(IsoImage::bytes));
         state.plans().hosts().forEach((node, host) -> {
-            if (state.isNode(node)) {
+            if (state.isNode(node) && !state.isGuestless(node)) {
                 host.facts()
                         .isos()
                         .forEach(image -> holders.computeIfAbsent(image, _ -> new ArrayList<>())
@@ -50,7 +50,7 @@ public record KnownIso(IsoImage image, List<String> nodes, List<String> lacking)
 
     /** The nodes that should have every image. */
     static List<String> keepers(ClusterState state) {
-        return state.settings().nodes();
+        return state.settings().nodesForGuests();
     }
 
     /** Whether a live node has it, and another one lacks it. */

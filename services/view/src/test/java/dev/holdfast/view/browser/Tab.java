@@ -119,6 +119,18 @@ public final class Tab {
         ask("Input.insertText", Map.of("text", text));
     }
 
+    /** Chooses a file, as the dialog of such an input does. */
+    public void chooseFile(String selector, Path file) throws Exception {
+        String input = ask(
+                        "Runtime.evaluate",
+                        Map.of("expression", "document.querySelector(" + JSON.writeValueAsString(selector) + ")"))
+                .at("/result/objectId")
+                .asText();
+        ask(
+                "DOM.setFileInputFiles",
+                Map.of("objectId", input, "files", List.of(file.toAbsolutePath().toString())));
+    }
+
     /** Errors on the console, exceptions, and whatever else the browser complains of. */
     public List<String> complaints() {
         return complaints;
