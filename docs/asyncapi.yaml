@@ -2783,7 +2783,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: guest.specs-value
       x-version: 6
-      x-derived-id: 1599470558
+      x-derived-id: 1170651615
       schema:
         type: record
         name: GuestSpecsValue
@@ -3644,6 +3644,13 @@ components:
                     doc: 'True if the replicas of a new guest may replace those that a removed guest of that name left. False:
                       those are kept as branches, unless it goes on with them.'
                     default: false
+                  - name: changes
+                    type:
+                      type: array
+                      items: string
+                    doc: 'What the writer changed, for people, as ''machine.memory from 2GiB to 4GiB''; nothing is decided
+                      by it. It must hold no secret. Empty: the guest is new, or the writer does not say.'
+                    default: []
             doc: 'What is said: one of the records this topic carries.'
     operator.commands-value:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
@@ -7132,7 +7139,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: cluster.events-value
       x-version: 9
-      x-derived-id: 1559324471
+      x-derived-id: 1930153882
       schema:
         type: record
         name: ClusterEventsValue
@@ -9292,6 +9299,13 @@ components:
                             doc: True if the replicas of this new guest may replace those that a removed guest of that name
                               left.
                             default: false
+                          - name: changes
+                            type:
+                              type: array
+                              items: string
+                            doc: 'What its writer says has changed, for people. Empty: the guest is new, or the writer did
+                              not say.'
+                            default: []
                       - type: record
                         name: GuestRemoving
                         doc: A guest is to be forgotten as soon as nothing can be running it.
@@ -9607,6 +9621,12 @@ components:
                               - string
                             doc: 'What was promoted, for people. Null: the newest copy itself was started.'
                             default: null
+                          - name: live
+                            type: boolean
+                            doc: 'True if it was no outage: the machine migrated live, and its probe answered on the target
+                              within 4 s. The durations then measure the wait for that probe, not the machine''s pause. Always
+                              false before rules 4.'
+                            default: false
                       - type: record
                         name: GuestErrored
                         doc: A guest is given up until a person clears it, or until what did not end is over.
@@ -15982,7 +16002,7 @@ components:
       schemaFormat: application/vnd.apache.avro;version=1.9.0
       x-subject: audit.journal-value
       x-version: 9
-      x-derived-id: 1137801155
+      x-derived-id: 1368862798
       schema:
         type: record
         name: AuditJournalValue
@@ -18231,6 +18251,13 @@ components:
                                   doc: True if the replicas of this new guest may replace those that a removed guest of that
                                     name left.
                                   default: false
+                                - name: changes
+                                  type:
+                                    type: array
+                                    items: string
+                                  doc: 'What its writer says has changed, for people. Empty: the guest is new, or the writer
+                                    did not say.'
+                                  default: []
                             - type: record
                               name: GuestRemoving
                               doc: A guest is to be forgotten as soon as nothing can be running it.
@@ -18546,6 +18573,12 @@ components:
                                     - string
                                   doc: 'What was promoted, for people. Null: the newest copy itself was started.'
                                   default: null
+                                - name: live
+                                  type: boolean
+                                  doc: 'True if it was no outage: the machine migrated live, and its probe answered on the
+                                    target within 4 s. The durations then measure the wait for that probe, not the machine''s
+                                    pause. Always false before rules 4.'
+                                  default: false
                             - type: record
                               name: GuestErrored
                               doc: A guest is given up until a person clears it, or until what did not end is over.

@@ -20,6 +20,7 @@
 <script defer src="/webjars/htmx.org/2.0.10/dist/htmx.min.js"></script>
 <script defer src="/assets/console.js"></script>
 <script defer src="/assets/history.js"></script>
+<script defer src="/assets/name.js"></script>
 @endif
 </head>
 <body data-stream="${frame.stream()}" data-title-end="${frame.titleEnd()}">

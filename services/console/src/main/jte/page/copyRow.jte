@@ -8,7 +8,12 @@
 <td class="wide">${row.owner() == null ? "–" : row.owner()}</td>
 <td class="note">${row.target()}</td>
 <td>
-  @template.page.state(state = row.state())
+  @if(row.mirror() == null)
+    @template.page.state(state = row.state())
+  @else
+    <p class="mirror">@template.page.state(state = row.mirror())</p>
+    <p class="hint">snapshots: @template.page.state(state = row.state())</p>
+  @endif
   @if(!row.note().isEmpty())
     <p class="hint note">${row.note()}</p>
   @endif
@@ -18,6 +23,9 @@
     –
   @else
     @template.page.age(age = row.age(), renewed = row.state().tone().equals("ok"))
+    @if(row.mirror() != null)
+      <p class="hint">its snapshot</p>
+    @endif
   @endif
 </td>
 <td class="n wide">${DurationText.of(row.interval())}</td>

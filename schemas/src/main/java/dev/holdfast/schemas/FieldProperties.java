@@ -47,19 +47,33 @@ public record FieldProperties(TakesEffect takesEffect, Secret secret) {
     }
 
     private static FieldProperties read(RecordComponent component) {
-        Class<?> record = component.getDeclaringRecord();
-        String schema =
-                (record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName();
-        String where = "field " + component.getName() + " of " + schema + ".avsc";
-        for (JsonNode field : FILES.computeIfAbsent(schema, SchemaFiles::read).path("fields")) {
+        JsonNode field = field(component);
+        return new FieldProperties(
+                value(field, "takesEffect", TakesEffect.values(), where(component)),
+                value(field, "secret", Secret.values(), where(component)));
+    }
+
+    /** The field that a component is bound to. */
+    static JsonNode field(RecordComponent component) {
+        for (JsonNode field : file(schemaOf(component.getDeclaringRecord())).path("fields")) {
             if (List.of(component.getName(), component.getName() + "Ms")
                     .contains(field.path("name").asText())) {
-                return new FieldProperties(
-                        value(field, "takesEffect", TakesEffect.values(), where),
-                        value(field, "secret", Secret.values(), where));
+                return field;
             }
         }
-        throw new IllegalStateException(where + " is missing");
+        throw new IllegalStateException(where(component) + " is missing");
+    }
+
+    static JsonNode file(String schema) {
+        return FILES.computeIfAbsent(schema, SchemaFiles::read);
+    }
+
+    static String schemaOf(Class<?> record) {
+        return (record.isMemberClass() ? record.getEnclosingClass().getSimpleName() : "") + record.getSimpleName();
+    }
+
+    private static String where(RecordComponent component) {
+        return "field " + component.getName() + " of " + schemaOf(component.getDeclaringRecord()) + ".avsc";
     }
 
     private static <E extends Enum<E>> E value(JsonNode field, String property, E[] values, String where) {

@@ -5,7 +5,10 @@ import dev.holdfast.schemas.FieldProperties;
 import dev.holdfast.spec.binding.Field;
 import dev.holdfast.spec.binding.RecordYaml;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A key of the guest's file that has a value, with what its schema says of it.
@@ -25,6 +28,27 @@ public record GuestKey(String path, Field field) {
     /** Fails if the schema does not state them. */
     public FieldProperties properties() {
         return FieldProperties.of(field.component());
+    }
+
+    /** The {@code kind} that its section must have for this key; empty if any will do. */
+    public Optional<String> kind() {
+        Class<?> record = field.component().getDeclaringRecord();
+        return record.isMemberClass() && record.getEnclosingClass().isSealed()
+                ? Optional.of(RecordYaml.kindOf(record))
+                : Optional.empty();
+    }
+
+    /** What holds while the file leaves it out, as it would be written; empty for nothing. */
+    public String otherwise() {
+        Object value = field.otherwise() == null || !field.form().records().isEmpty()
+                ? null
+                : field.form().writer().apply(field.otherwise());
+        return value == null || value instanceof Collection<?> || value instanceof Map<?, ?> ? "" : value.toString();
+    }
+
+    /** Whether its value can hold a password. */
+    public boolean isSecret() {
+        return field.form().records().isEmpty() && properties().secret() != FieldProperties.Secret.NO;
     }
 
     private static void collect(Class<? extends Record> type, String section, List<GuestKey> keys) {

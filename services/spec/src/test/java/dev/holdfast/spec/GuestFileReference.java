@@ -1,6 +1,5 @@
 package dev.holdfast.spec;
 
-import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.schemas.TopicCatalogue;
@@ -12,8 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 
@@ -88,7 +85,7 @@ final class GuestFileReference {
     private static String intro(String section) {
         return RecordYaml.fields(GuestSpec.class).stream()
                 .filter(field -> field.key().equals(section))
-                .map(GuestFileReference::meaning)
+                .map(KeyMeaning::of)
                 .findFirst()
                 .orElseThrow();
     }
@@ -100,14 +97,9 @@ final class GuestFileReference {
         String type = kinds.isEmpty()
                 ? field.form().name()
                 : kinds.stream().map(RecordYaml::kindOf).collect(Collectors.joining(", "));
-        String meaning = kinds.isEmpty()
-                ? same.stream().map(each -> meaning(each.field())).distinct().collect(Collectors.joining(" "))
-                : kinds.stream()
-                        .map(kind -> "`" + RecordYaml.kindOf(kind) + "`: "
-                                + schemaOf(kind).getDoc())
-                        .collect(Collectors.joining(" "));
         String effect = YamlSection.word(key.properties().takesEffect().name()).replace('_', ' ');
-        return "| `%s` | %s | %s | %s | %s |\n".formatted(key.path(), type, otherwise(field), effect, meaning);
+        return "| `%s` | %s | %s | %s | %s |\n"
+                .formatted(key.path(), type, otherwise(field), effect, KeyMeaning.of(same));
     }
 
     /** A default that the record refuses, as 0 for a port, is none. */
@@ -121,41 +113,6 @@ final class GuestFileReference {
         written = value == null ? written : field.form().writer().apply(value);
         return written == null
                 ? ""
-                : "`" + (value instanceof Duration time && time.toDays() > 1 ? text(time) : written) + "`";
-    }
-
-    /** The schema's words, with the units and values of the file. */
-    private static String meaning(Field field) {
-        Schema.Field avro = inSchema(field);
-        String[] parts = avro.doc()
-                .replaceFirst(", in milliseconds, (?!at most )(?=[a-z]+ )", " ")
-                .split(",? in milliseconds", 2);
-        String doc = parts.length == 1
-                ? parts[0]
-                : parts[0]
-                        + Pattern.compile("\\b\\d+\\b(?![a-z])")
-                                .matcher(parts[1].replace("Ms ", " "))
-                                .replaceAll(found -> text(Duration.ofMillis(Long.parseLong(found.group()))));
-        if (avro.schema().getType() == Schema.Type.ENUM) {
-            String symbols = avro.schema().getDoc();
-            doc += " "
-                    + Pattern.compile("\\b([A-Z][A-Z0-9_]+):")
-                            .matcher(symbols.substring(symbols.indexOf(
-                                    avro.schema().getEnumSymbols().getFirst() + ":")))
-                            .replaceAll(found -> "`" + YamlSection.word(found.group(1)) + "`:");
-        }
-        Class<?> record = field.component().getDeclaringRecord();
-        boolean isOfKind = record.isMemberClass() && record.getEnclosingClass().isSealed();
-        return (isOfKind ? "For `" + RecordYaml.kindOf(record) + "`. " : "")
-                + doc.replace(" in bytes", "")
-                        .replace("Null:", field.form().name().endsWith("none") ? "`none`:" : "Left out:")
-                        .replace("0s: never", "`none`: never")
-                        .replaceAll(" Default: [^.]*\\.", "");
-    }
-
-    private static String text(Duration time) {
-        return time.toDays() > 1 && Objects.equals(time, Duration.ofDays(time.toDays()))
-                ? time.toDays() + "d"
-                : DurationText.of(time).replace(" ", "").replaceFirst("^0ms", "0s");
+                : "`" + (value instanceof Duration time && time.toDays() > 1 ? KeyMeaning.text(time) : written) + "`";
     }
 }

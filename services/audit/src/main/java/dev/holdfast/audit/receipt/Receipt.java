@@ -148,6 +148,11 @@ public record Receipt(
      */
     public record Kept(String node, String aside, long bytes, Line line) {}
 
+    /** Whether it was a live migration, and no outage: its durations are then the wait for the first probe. */
+    public boolean isLive() {
+        return recovered.decision().event() instanceof GuestEvent.GuestRecovered over && over.live();
+    }
+
     /** Whether it was rehearsed. */
     public boolean isDrill() {
         return asked != null && asked.drill();

@@ -295,7 +295,8 @@ public record Lanes(Instant from, Instant to, List<Lane> lanes, List<Mark> marks
             return switch (guest.phase()) {
                 case GuestPhase.Running running -> running.runner().node()
                         + (OnPromises.of(state, guest).isPresent() ? ON_PROMISES
-                                : !isLive(state, running) ? ", which is not live" : running.answering() ? "" : ", no answer");
+                                : !isLive(state, running) ? ", which is not live" : running.answering() ? ""
+                                : guest.awaitsProbeAfterMigration() ? ", migrated live, no probe answered yet" : ", no answer");
                 case GuestPhase.Idle idle -> guest.waiting() == null ? "idle" : "waits: " + PlainReason.of(guest.waiting().reason());
                 case GuestPhase.Errored errored -> "error: " + errored.reason();
                 case GuestPhase.Promoting promoting -> "promoting on " + promoting.node();

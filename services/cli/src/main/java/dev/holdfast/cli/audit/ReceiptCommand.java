@@ -83,7 +83,7 @@ public final class ReceiptCommand extends JournalVerb implements TopCommand {
                 .column("EVENT", receipt -> String.valueOf(receipt.number()))
                 .column("TIME", receipt -> words.second(receipt.recovered().at()))
                 .column("GUEST", Receipt::guest)
-                .column("WHAT", receipt -> ReceiptWords.kind(receipt.kind()) + (receipt.isDrill() ? ", drill" : ""))
+                .column("WHAT", receipt -> ReceiptWords.kind(receipt) + (receipt.isDrill() ? ", drill" : ""))
                 .column("FROM", receipt -> receipt.from() == null ? null : receipt.from().node())
                 .column("TO", receipt -> receipt.to().node())
                 .column("OUTAGE", ReceiptWords::outage)

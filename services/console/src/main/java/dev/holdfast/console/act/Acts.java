@@ -117,7 +117,7 @@ public final class Acts {
                 .filter(intent -> intent.isOpenTo(visitor.role()) && AvailableActions.isCurrent(reading))
                 .filter(intent ->
                         AvailableActions.fits(intent, reading.overview().state(), names.of(visitor)))
-                .map(Intent::button)
+                .map(intent -> intent.button(reading.overview().state()))
                 .toList();
     }
 }

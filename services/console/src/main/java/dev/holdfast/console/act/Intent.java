@@ -3,6 +3,8 @@ package dev.holdfast.console.act;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.decide.placement.LiveMoves;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;
 import java.util.regex.Pattern;
@@ -48,8 +50,10 @@ record Intent(Act act, Subject subject) {
         return visitor.compareTo(role()) >= 0;
     }
 
-    Button button() {
-        return new Button(act.label(), question(null), act.hurts());
+    Button button(ClusterState state) {
+        boolean isLive = act == Act.SWITCH_OVER
+                && LiveMoves.isExpected(state, state.guests().get(name()), null);
+        return new Button(act.label(), question(null), act.hurts() && !isLive);
     }
 
     /** @param id of the command to ask about again; null for a new command */

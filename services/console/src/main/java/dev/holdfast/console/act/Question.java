@@ -33,6 +33,12 @@ public record Question(String title, List<String> facts, String warning, List<Ch
         return new Question(title, facts.stream().map(mask).toList(), warning, choices, submit);
     }
 
+    /** Whether each choice is a live migration. */
+    boolean isLiveMove() {
+        return !choices.isEmpty()
+                && choices.stream().allMatch(choice -> choice.value().endsWith(Form.LIVE));
+    }
+
     public boolean isPossible() {
         return !submit.isEmpty();
     }

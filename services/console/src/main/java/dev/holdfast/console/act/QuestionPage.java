@@ -32,7 +32,7 @@ public record QuestionPage(
                 form.typed(),
                 errors,
                 act.needsReason(),
-                act.hurts(),
+                act.hurts() && !question.isLiveMove(),
                 act == Act.CONFIRM_OFF ? form.intent().name() : "",
                 form.intent().page());
     }

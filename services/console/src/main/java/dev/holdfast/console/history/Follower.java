@@ -115,7 +115,8 @@ final class Follower implements AutoCloseable {
         if (receipts.all().size() > MOST_OUTAGES) {
             forgetOutages();
         }
-        List<Receipt> all = receipts.all();
+        List<Receipt> all =
+                receipts.all().stream().filter(receipt -> !receipt.isLive()).toList();
         List<OutageList.Row> whole = all.reversed().stream()
                 .filter(receipt -> receipt.whole() && receipt.begunAt() != null)
                 .map(OutageList.Row::of)

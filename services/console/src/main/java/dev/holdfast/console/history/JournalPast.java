@@ -12,6 +12,7 @@ import dev.holdfast.console.live.Readings;
 import dev.holdfast.console.live.Recent;
 import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.state.Aliases;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.GrowingJournal;
@@ -232,6 +233,7 @@ public final class JournalPast implements Past, AutoCloseable {
                 .receipts(
                         end -> end.sequence() > after
                                 && end.sequence() < before
+                                && !(end.event() instanceof GuestEvent.GuestRecovered over && over.live())
                                 && (guest == null || aliases.isSame(end.event().entity(), end.sequence(), guest)),
                         most)
                 .reversed()

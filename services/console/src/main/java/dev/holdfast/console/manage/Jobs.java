@@ -130,7 +130,7 @@ public final class Jobs {
                 return new AnswerPage("In progress", "", shown, true, "");
             }
             String again = Link.to(
-                    "/task",
+                    form.path(),
                     "do",
                     task.word(),
                     "guest",

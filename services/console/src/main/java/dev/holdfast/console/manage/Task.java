@@ -191,7 +191,9 @@ public enum Task {
                         task != RESTORE && task.fits(guest) && visitor.role().compareTo(task.role()) >= 0)
                 .map(task -> new Button(
                         task.label,
-                        Link.to("/task", "do", task.word(), "guest", guest == null ? "" : guest.name()),
+                        task == EDIT
+                                ? Link.to(EditController.PATH, "guest", guest.name())
+                                : Link.to("/task", "do", task.word(), "guest", guest == null ? "" : guest.name()),
                         task.hurts()))
                 .toList();
     }

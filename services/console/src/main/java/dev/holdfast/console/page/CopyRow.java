@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.overview.CopyLine;
@@ -14,9 +15,17 @@ import java.util.List;
  * @param owner null if the guest never ran
  * @param age null if there is no copy, or its clock cannot be compared
  * @param note what went wrong; empty for nothing
+ * @param mirror of the mirror on that node; null if it holds none
  */
 public record CopyRow(
-        String guest, String owner, String target, State state, Duration age, Duration interval, String note) {
+        String guest,
+        String owner,
+        String target,
+        State state,
+        Duration age,
+        Duration interval,
+        String note,
+        State mirror) {
 
     static List<CopyLine> lines(List<GuestState> guests, Situation situation) {
         return CopyLine.of(situation.overview(), guests, TransfersUnderWay.of(List.of()));
@@ -31,7 +40,19 @@ public record CopyRow(
                 state(line, situation).in(situation),
                 line.age().map(situation::counted).orElse(null),
                 guest.spec().replication().interval(),
-                situation.masked(CopyLines.note(line)));
+                situation.masked(CopyLines.note(line)),
+                line.mirror().map(mirror -> state(mirror, guest, situation)).orElse(null));
+    }
+
+    private static State state(Mirror mirror, GuestState guest, Situation situation) {
+        if (situation.overview().isMirrored(guest)) {
+            return new State("ok", "mirror, has every write", "mirror was in sync").in(situation);
+        }
+        return switch (mirror.stage()) {
+            case SYNCING -> new State("warn", "mirror is syncing", "mirror was syncing").in(situation);
+            case LOST, OFF -> new State("warn", "mirror is lost", "mirror was lost").in(situation);
+            case IN_SYNC -> new State("warn", "mirror was in sync", "mirror was in sync");
+        };
     }
 
     public String id() {

@@ -16,6 +16,7 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.overview.GuestLines;
 import dev.holdfast.view.overview.Overview;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +45,9 @@ public record Fact(String name, String value) {
                         "copied",
                         "every " + DurationText.of(copies.interval())
                                 + (copies.hook() == null ? "" : ", with a freeze hook")),
+                new Fact("mirror", copies.isSynchronous() ? "a second node has each write" : ""),
                 new Fact("backup", backup(spec.backup())),
-                new Fact("may lose", spec.maxDataLoss() == null ? "no limit" : DurationText.of(spec.maxDataLoss())),
+                new Fact("may lose", limit(spec.lossLimit())),
                 new Fact(
                         "allowed on",
                         spec.nodes().allowed().isEmpty()
@@ -146,6 +148,10 @@ public record Fact(String name, String value) {
                 .map(level -> level.getKey()
                         + (FenceFindings.works(node.name(), level.getValue()) ? " (usable)" : " (not usable)"))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String limit(Duration loss) {
+        return loss == null ? "no limit" : loss.isZero() ? "nothing" : DurationText.of(loss);
     }
 
     private static String backup(BackupPolicy policy) {

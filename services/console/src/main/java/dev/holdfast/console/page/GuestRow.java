@@ -54,7 +54,8 @@ public record GuestRow(
                         copy.getKey(),
                         overview.age(copy.getValue()).map(situation::counted).orElse(null)))
                 .toList();
-        LastOutages.Outage outage = overview.lastOutages().get(guest.name());
+        LastOutages.Outage outage =
+                LastOutages.Outage.real(overview.lastOutages().get(guest.name()));
         return new GuestRow(
                 guest.name(),
                 situation.promised().guests().contains(guest.name())
@@ -109,7 +110,8 @@ public record GuestRow(
             if (!situation.state().node(running.runner().node()).isLive()) {
                 return State.of(tone, "not heard of");
             }
-            return State.of(tone, running.answering() ? "cut off" : fails ? "not answering" : "starting");
+            String unproven = guest.awaitsProbeAfterMigration() ? "migrated, awaits its probe" : "starting";
+            return State.of(tone, running.answering() ? "cut off" : fails ? "not answering" : unproven);
         }
         return State.of(
                 tone,

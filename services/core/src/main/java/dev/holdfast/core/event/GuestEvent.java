@@ -68,14 +68,22 @@ public sealed interface GuestEvent extends Event
      * Declared, or its specification changed.
      *
      * @param fresh whether the replicas of this new guest may replace those of a removed one
+     * @param changes what its writer says has changed; empty for a new guest, and if the writer did not say
      */
-    record GuestDeclared(String guest, GuestSpec spec, boolean fresh) implements GuestEvent {
+    record GuestDeclared(String guest, GuestSpec spec, boolean fresh, List<String> changes) implements GuestEvent {
+        public GuestDeclared {
+            changes = List.copyOf(changes);
+        }
+
         public GuestDeclared(String guest, GuestSpec spec) {
-            this(guest, spec, false);
+            this(guest, spec, false, List.of());
         }
 
         @Override
         public String summary() {
+            if (!changes.isEmpty()) {
+                return guest + " changed: " + String.join("; ", changes);
+            }
             return guest + " declared, requested state: " + spec.requestedState().name().toLowerCase(java.util.Locale.ROOT);
         }
     }
@@ -421,13 +429,24 @@ public sealed interface GuestEvent extends Event
      * @param fence node, incarnation and rule that discharged the runner before; null if none was fenced
      * @param dataLoss the owner's last beat minus the snapshot; zero for none, null if unknown
      * @param snapshot what was promoted; null if the newest copy itself was started
+     * @param live whether it was no outage, but the wait for the first probe after a live migration
      */
     record GuestRecovered(
             String guest, String node, long epoch, Duration outage, Duration suspected, Duration fenced,
-            Duration promoted, Duration started, String fence, Duration dataLoss, String snapshot)
+            Duration promoted, Duration started, String fence, Duration dataLoss, String snapshot, boolean live)
             implements GuestEvent {
+        /** The end of a real outage. */
+        public GuestRecovered(
+                String guest, String node, long epoch, Duration outage, Duration suspected, Duration fenced,
+                Duration promoted, Duration started, String fence, Duration dataLoss, String snapshot) {
+            this(guest, node, epoch, outage, suspected, fenced, promoted, started, fence, dataLoss, snapshot, false);
+        }
+
         @Override
         public String summary() {
+            if (live) {
+                return guest + " runs on " + node + " after its live migration, without an outage";
+            }
             return guest + " recovered on " + node + " after " + outage.toMillis() + " ms, data loss window "
                     + (dataLoss == null ? "unknown" : dataLoss.toMillis() + " ms");
         }

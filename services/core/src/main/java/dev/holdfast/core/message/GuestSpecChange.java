@@ -2,6 +2,7 @@ package dev.holdfast.core.message;
 
 import dev.holdfast.core.guest.GuestSpec;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A guest declared or changed, on {@code guest.specs} under the guest's name. A tombstone removes the guest.
@@ -11,10 +12,22 @@ import java.time.Instant;
  * @param earlier what a removed guest of that name left, for the new one to go on with; null to begin with an empty volume.
  *     It says nothing about a guest that is there
  * @param fresh whether the replicas of a new guest may replace those of the removed one; otherwise those are kept as branches
+ * @param changes what the writer changed, for people, without secrets; empty if it does not say
  */
 public record GuestSpecChange(
-        String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh)
+        String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh,
+        List<String> changes)
         implements Message {
+
+    public GuestSpecChange {
+        changes = List.copyOf(changes);
+    }
+
+    /** One that does not say what it changes. */
+    public GuestSpecChange(
+            String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh) {
+        this(commandId, who, why, at, spec, earlier, fresh, List.of());
+    }
 
     /** One that gives up nothing of a removed guest. */
     public GuestSpecChange(String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier) {

@@ -15,6 +15,7 @@ import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -259,6 +260,12 @@ public record GuestState(
 
     public Optional<Migration> openMigration() {
         return Optional.ofNullable(migration).filter(last -> last.stage() != Migration.Stage.ENDED);
+    }
+
+    /** Whether it answered until it migrated live, and has not been heard to answer since. */
+    public boolean awaitsProbeAfterMigration() {
+        return outage != null && Duration.ZERO.equals(outage.started()) && migration != null
+                && phase instanceof GuestPhase.Running running && running.runner().equals(migration.target());
     }
 
     /** Whether it runs on another node, so that a run on this one is only the idle end of a live migration. */

@@ -24,7 +24,15 @@ sealed interface Requester {
             case OperatorCommand it ->
                 new OperatorCommand(it.id(), beside(it.who()), it.why(), it.at(), it.request(), it.seen());
             case GuestSpecChange it ->
-                new GuestSpecChange(it.commandId(), beside(it.who()), it.why(), it.at(), it.spec(), it.earlier());
+                new GuestSpecChange(
+                        it.commandId(),
+                        beside(it.who()),
+                        it.why(),
+                        it.at(),
+                        it.spec(),
+                        it.earlier(),
+                        it.fresh(),
+                        it.changes());
             case ClusterSettings it -> it.next(it.version() - 1, it.timing(), beside(it.who()), it.why());
             default -> null;
         });

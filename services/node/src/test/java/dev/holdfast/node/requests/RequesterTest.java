@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Subject;
+import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class RequesterTest {
@@ -65,6 +67,15 @@ class RequesterTest {
                 .orElseThrow();
         assertThat(named.seen()).isEqualTo(seen);
         assertThat(Claim.personOf(named.who())).isEqualTo("day");
+    }
+
+    @Test
+    void aSpecificationKeepsAllButItsAuthor() {
+        Function<String, GuestSpecChange> by =
+                who -> new GuestSpecChange("id", who, "", Instant.EPOCH, null, null, true, List.of("port from 1 to 2"));
+
+        assertThat(new Requester.User("day", Role.ADMINISTRATE).named(by.apply("root@a")))
+                .contains(by.apply("day (proven; says root@a)"));
     }
 
     private static Optional<Record> command(OperatorCommand.Request request) {

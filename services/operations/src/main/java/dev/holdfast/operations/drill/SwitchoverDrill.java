@@ -1,6 +1,7 @@
 package dev.holdfast.operations.drill;
 
 import dev.holdfast.core.decide.placement.DrillRule;
+import dev.holdfast.core.decide.placement.LiveMoves;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -38,8 +39,11 @@ public final class SwitchoverDrill {
         for (String name : guests) {
             DrillRule.againstMoving(before, KnownGuest.named(before.guests(), name), maxLoss)
                     .forEach(reason -> against.add(reason.text()));
-            context.say(name + " will move to another node and back: two outages "
-                    + Expected.ofMove(context.access(), name) + ", no data loss");
+            context.say(name + " will move to another node and back: "
+                    + (LiveMoves.isExpected(before, before.guests().get(name), null)
+                            ? "two live migrations"
+                            : "two outages " + Expected.ofMove(context.access(), name))
+                    + ", no data loss");
         }
     }
 

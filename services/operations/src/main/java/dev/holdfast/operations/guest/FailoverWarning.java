@@ -3,7 +3,6 @@ package dev.holdfast.operations.guest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.PlainText;
-import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.Needs;
@@ -38,7 +37,7 @@ public final class FailoverWarning {
     static Operator.Answer declare(OperationContext context, GuestSpec spec, EarlierData earlier, boolean fresh) {
         StateReader reader = new StateReader(context.access());
         ClusterState before = reader.stateOrEmpty();
-        Operator.Answer answer = context.operator().declare(spec, earlier, fresh && before.hasRules(RulesVersion.V4));
+        Operator.Answer answer = context.operator().declare(before, spec, earlier, fresh);
         Consumer<String> warn = sentence -> context.say("warning: " + PlainText.line(sentence));
         try {
             if (answer.accepted()) {

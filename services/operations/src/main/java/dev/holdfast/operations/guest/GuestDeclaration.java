@@ -12,12 +12,16 @@ import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.spec.SpecDifference;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.StateReader;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Adds a guest, or changes its specification. */
 public record GuestDeclaration(OperationContext context) {
@@ -28,6 +32,14 @@ public record GuestDeclaration(OperationContext context) {
      * @param atNextStart the fields that a running guest takes on only later
      */
     public record Result(Operator.Answer answer, List<String> atNextStart) {}
+
+    /**
+     * A change that the cluster has accepted.
+     *
+     * @param changes in words
+     * @param atNextStart the keys that a running guest takes on only later
+     */
+    public record Changed(List<String> changes, List<String> atNextStart) {}
 
     /**
      * Declares a guest. It continues with the data of a removed guest of that name.
@@ -56,16 +68,40 @@ public record GuestDeclaration(OperationContext context) {
     /** @param assignments each as {@code probe.timeout=2s}; an empty value restores the default */
     public Result set(String guest, List<String> assignments) {
         GuestState known = KnownGuest.named(context.access(), guest);
-        // A guest that was stopped or started by command since it was declared stays so.
-        SpecEdit edit = new SpecEdit(known.spec().with(GuestSpec::requestedState, known.requested()));
+        SpecEdit edit = new SpecEdit(inForce(known));
         assignments.forEach(edit::set);
+        return new SpecChange(context, known, completed(known, edit, assignments)).declare();
+    }
+
+    /**
+     * Changes some keys, and leaves the others as they are at this moment.
+     *
+     * @param values is given the present specification, and returns what to {@link SpecEdit#put}
+     * @throws Failure if it is refused
+     */
+    public Changed change(String guest, Function<GuestSpec, Map<String, Object>> values) {
+        GuestState known = KnownGuest.named(context.access(), guest);
+        GuestSpec before = inForce(known);
+        Map<String, Object> wanted = values.apply(before);
+        SpecEdit edit = new SpecEdit(before);
+        wanted.forEach(edit::put);
+        GuestSpec changed = completed(known, edit, wanted.keySet());
+        new SpecChange(context, known, changed).declare().answer().orFailed();
+        return new Changed(SpecDifference.between(before, changed), NextStart.keys(known, changed));
+    }
+
+    /** A guest that was stopped or started by command since it was declared stays so. */
+    private static GuestSpec inForce(GuestState known) {
+        return known.spec().with(GuestSpec::requestedState, known.requested());
+    }
+
+    /** @param edited each begins with a key */
+    private GuestSpec completed(GuestState known, SpecEdit edit, Collection<String> edited) {
         GuestSpec changed = SpecText.unmasked(edit.done(), known);
-        if (changed.machine() != null
-                && assignments.stream().anyMatch(assignment -> assignment.startsWith("machine"))) {
+        if (changed.machine() != null && edited.stream().anyMatch(key -> key.startsWith("machine"))) {
             changed = ProcessorChoice.ofEdit(changed, new StateReader(context.access()).state(), context::say);
         }
-        GuestSpec addressed = new GuestAddresses(context.config().reach(), List.of(known)).addressed(changed);
-        return new SpecChange(context, known, addressed).declare();
+        return new GuestAddresses(context.config().reach(), List.of(known)).addressed(changed);
     }
 
     private Operator.Answer addNew(GuestSpec spec, ClusterState state, boolean fresh) {

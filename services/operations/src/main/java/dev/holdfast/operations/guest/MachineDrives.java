@@ -75,7 +75,7 @@ public record MachineDrives(OperationContext context, String guest) {
             throw Failure.badInput(invalid.getMessage());
         }
         Operator.Answer declared = context.operator()
-                .declare(FixedHardware.of(context, changed, before, state))
+                .declare(state, FixedHardware.of(context, changed, before, state), null, false)
                 .orFailed();
         var request = new OperatorCommand.RequestAction(guest, GuestAction.DRIVES, null);
         if (known.runners().isEmpty() || !context.operator().canAsk(request)) {

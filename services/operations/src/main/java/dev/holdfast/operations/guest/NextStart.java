@@ -24,12 +24,17 @@ public final class NextStart {
 
     private NextStart() {}
 
-    /** The changes that wait for the next start; none if the guest does not run. */
+    /** The changes that wait for the next start, those of a machine as one; none if the guest does not run. */
     public static List<String> of(GuestState known, GuestSpec changed) {
+        return withOneMachine(keys(known, changed));
+    }
+
+    /** The same with each key of a machine; of its lists only their names. */
+    static List<String> keys(GuestState known, GuestSpec changed) {
         if (known.runners().isEmpty()) {
             return List.of();
         }
-        List<String> later = new ArrayList<>(between(known.spec(), changed));
+        List<String> later = new ArrayList<>(keysBetween(known.spec(), changed));
         // It is not moved for that.
         if (!changed.nodes().allowed().equals(known.spec().nodes().allowed())
                 && !changed.nodes().allows(known.runners().getFirst().node())) {
@@ -39,13 +44,21 @@ public final class NextStart {
     }
 
     static List<String> between(GuestSpec running, GuestSpec changed) {
+        return withOneMachine(keysBetween(running, changed));
+    }
+
+    private static List<String> withOneMachine(List<String> keys) {
+        return keys.stream().map(key -> key.startsWith("machine.") ? "machine" : key).distinct().toList();
+    }
+
+    private static List<String> keysBetween(GuestSpec running, GuestSpec changed) {
         Map<String, List<Object>> before = fields(running);
         Map<String, List<Object>> after = fields(changed);
         return Stream.concat(
                         Stream.concat(after.keySet().stream(), before.keySet().stream())
                                 .filter(field -> !Objects.equals(before.get(field), after.get(field)))
                                 .filter(field -> FIELDS.get(field) == TakesEffect.NEXT_START)
-                                .map(field -> field.startsWith("machine.") ? "machine" : field),
+                                .map(field -> field.replaceFirst("^(machine\\.\\w+)\\..*", "$1")),
                         Stream.of("probe").filter(_ -> !fits(running, changed)))
                 .distinct()
                 .toList();

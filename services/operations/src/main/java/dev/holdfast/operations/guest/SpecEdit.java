@@ -2,6 +2,7 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.spec.GuestSpecFile;
+import dev.holdfast.spec.GuestSpecReading;
 import dev.holdfast.spec.GuestSpecText;
 import dev.holdfast.spec.yaml.YamlText;
 import dev.holdfast.view.Failure;
@@ -66,12 +67,31 @@ public final class SpecEdit {
     }
 
     /**
+     * Sets one field to a text, or to lists and maps of texts, without reading it as YAML.
+     *
+     * @param value null takes it out
+     */
+    public SpecEdit put(String key, Object value) {
+        List<String> path = List.of(key.split("\\."));
+        if (OF_HOOK.contains(key) && value != null) {
+            ofHook.add(path.getLast());
+        }
+        put(path, value);
+        return this;
+    }
+
+    /** What the fields are as a file, with each problem at its field. {@link #done} checks a little more. */
+    public GuestSpecReading reading() {
+        return GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command);
+    }
+
+    /**
      * The changed specification.
      *
      * @throws Failure with every rule that it breaks
      */
     public GuestSpec done() {
-        GuestSpec spec = SpecText.accepted(GuestSpecFile.parse(guest, GuestSpecText.yaml(fields), command));
+        GuestSpec spec = SpecText.accepted(reading());
         boolean hasAgent = spec.machine() != null && spec.machine().agent();
         for (String field : ofHook) {
             if (spec.replication().hook() == null && !(hasAgent && field.equals("hookTimeout"))) {

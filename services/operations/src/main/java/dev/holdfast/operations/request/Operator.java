@@ -15,12 +15,15 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.StateKey;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
+import dev.holdfast.spec.SpecDifference;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.LastBeats;
@@ -171,19 +174,25 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
      *     older release and would leave out a part of it, such as the account that it runs as
      */
     public Answer declare(GuestSpec spec) {
-        return declare(spec, null, false);
+        return declare(new StateReader(access).stateOrEmpty(), spec, null, false);
     }
 
     /**
      * As {@link #declare(GuestSpec)}.
      *
+     * @param before as it was just read; the log says what differs from it
      * @param earlier what a removed guest of that name left, for the new one to go on with; null to begin with an empty volume
-     * @param fresh whether the replicas of a new guest may replace those of the removed one; needs rules 4
+     * @param fresh whether the replicas of a new guest may replace those of the removed one; ignored before rules 4
      */
-    public Answer declare(GuestSpec spec, EarlierData earlier, boolean fresh) {
+    public Answer declare(ClusterState before, GuestSpec spec, EarlierData earlier, boolean fresh) {
         String id = UUID.randomUUID().toString();
-        GuestSpecChange declared =
-                new GuestSpecChange(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh);
+        boolean hasNewSchemas = before.hasRules(RulesVersion.V4);
+        GuestState known = before.guests().get(spec.name());
+        List<String> changes = known == null || !hasNewSchemas
+                ? List.of()
+                : SpecDifference.between(known.spec().with(GuestSpec::requestedState, known.requested()), spec);
+        GuestSpecChange declared = new GuestSpecChange(
+                id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh && hasNewSchemas, changes);
         try (Timeline events = Timeline.fromNow(access)) {
             boolean isPlain = canDeclare(spec);
             if (isPlain && !isCarried(declared)) {

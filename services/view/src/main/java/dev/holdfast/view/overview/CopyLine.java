@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.message.ReplicaReport.TransferUnderWay;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -92,6 +93,13 @@ public record CopyLine(
 
     private static Duration notNegative(Duration duration) {
         return duration.isNegative() ? Duration.ZERO : duration;
+    }
+
+    /** The mirror of the present run, if the guest is to have one and the target holds it, or held it last. */
+    public Optional<Mirror> mirror() {
+        return runner(guest).flatMap(run -> Optional.ofNullable(guest.mirror())
+                .filter(mirror -> mirror.epoch() == run.epoch() && target.equals(mirror.node()))
+                .filter(mirror -> mirror.stage() != Mirror.Stage.OFF && guest.spec().replication().isSynchronous()));
     }
 
     /** The last transfers of this run; null if there was none. */

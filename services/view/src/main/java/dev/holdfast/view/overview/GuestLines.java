@@ -108,8 +108,9 @@ public final class GuestLines {
         return overview.age(snapshot).map(Span::of).orElse("epoch " + snapshot.epoch() + " no. " + snapshot.sequence());
     }
 
-    /** How long it lasted and what it cost; null for null. */
-    public static String outage(Outage last) {
+    /** How long the last real one lasted and what it cost; null if there is none. */
+    public static String outage(Outage newest) {
+        Outage last = Outage.real(newest);
         if (last == null) {
             return null;
         }
@@ -245,6 +246,7 @@ public final class GuestLines {
                 .and("dataLossMs", recovered.dataLoss())
                 .and("fence", recovered.fence())
                 .and("cause", last.cause())
+                .and("live", recovered.live())
                 .and("node", recovered.node());
     }
 }

@@ -53,7 +53,7 @@ public record PastOverview(Overview overview, long entry, Instant at) {
         }
         Map<String, Outage> outages = new HashMap<>();
         receipts.all().forEach(receipt -> outages.put(receipt.guest(), new Outage(
-                (GuestRecovered) receipt.recovered().decision().event(), receipt.silent())));
+                (GuestRecovered) receipt.recovered().decision().event(), receipt.silent()).after(outages.get(receipt.guest()))));
         List<LastBeats.Beat> newest = new ArrayList<>(beats.values());
         return new PastOverview(
                 new Overview(

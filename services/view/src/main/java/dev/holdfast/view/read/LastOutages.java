@@ -38,6 +38,8 @@ public final class LastOutages {
     /** What the guest recovers from, if it does: after a stop that a person wanted it only answers. */
     private final Map<String, Decision> answered = new HashMap<>();
     private final Map<String, Ended> ended = new HashMap<>();
+    /** Those of {@link #ended} that a live migration has followed. */
+    private final Map<String, Ended> beforeMigration = new HashMap<>();
     private final Map<String, String> causes = new HashMap<>();
     private final Set<String> unwanted = new HashSet<>();
 
@@ -46,16 +48,31 @@ public final class LastOutages {
      *
      * @param silent from the last answer to the first one after; null if that is not known
      * @param cause why the cluster switched the guest over by itself; null if it did not
+     * @param earlier if this was a live migration, the outage before it; null for none
      */
-    public record Outage(GuestRecovered recovered, Duration silent, String cause) {
+    public record Outage(GuestRecovered recovered, Duration silent, String cause, Outage earlier) {
 
         public Outage(GuestRecovered recovered, Duration silent) {
-            this(recovered, silent, null);
+            this(recovered, silent, null, null);
+        }
+
+        /** The same as the successor of that one, which may be null. */
+        public Outage after(Outage last) {
+            return new Outage(recovered, silent, cause, recovered.live() ? real(last) : null);
+        }
+
+        /** The newest that was no live migration; null for none, and for null. */
+        public static Outage real(Outage last) {
+            return last != null && last.recovered.live() ? last.earlier : last;
         }
     }
 
     /** @param begun what ended or silenced the guest; null if that is too long ago */
-    private record Ended(Decision begun, Decision over, String cause) {}
+    private record Ended(Decision begun, Decision over, String cause) {
+        GuestRecovered recovered() {
+            return (GuestRecovered) over.event();
+        }
+    }
 
     /** What other topics say of the moments at which an outage began and ended. */
     interface Moments {
@@ -75,18 +92,29 @@ public final class LastOutages {
             case GuestUnanswering silent -> begun.putIfAbsent(silent.guest(), decision);
             case GuestAnswering answers -> answered.put(answers.guest(), begun.remove(answers.guest()));
             case GuestRecovered recovered ->
-                ended.put(recovered.guest(), new Ended(answered.remove(recovered.guest()), decision, causes.remove(recovered.guest())));
+                end(recovered.guest(), new Ended(answered.remove(recovered.guest()), decision, causes.remove(recovered.guest())));
             case GuestRequested asked -> want(asked.guest(), asked.state());
             case GuestDeclared declared -> want(declared.guest(), declared.spec().requestedState());
             case GuestRenamed renamed -> {
                 forget(renamed.from());
                 Optional.ofNullable(ended.remove(renamed.from())).ifPresent(last -> ended.put(renamed.guest(), last));
+                Optional.ofNullable(beforeMigration.remove(renamed.from())).ifPresent(last -> beforeMigration.put(renamed.guest(), last));
             }
             case GuestRemoved removed -> {
                 forget(removed.guest());
                 ended.remove(removed.guest());
+                beforeMigration.remove(removed.guest());
             }
             default -> { }
+        }
+    }
+
+    private void end(String guest, Ended newest) {
+        Ended last = ended.put(guest, newest);
+        if (!newest.recovered().live()) {
+            beforeMigration.remove(guest);
+        } else if (last != null && !last.recovered().live()) {
+            beforeMigration.put(guest, last);
         }
     }
 
@@ -127,8 +155,9 @@ public final class LastOutages {
 
     private Map<String, Outage> outages(Function<Ended, Duration> silent) {
         Map<String, Outage> all = new HashMap<>();
-        ended.forEach((guest, outage) -> all.put(guest, new Outage(
-                (GuestRecovered) outage.over().event(), silent.apply(outage), outage.cause())));
+        Function<Ended, Outage> measured = outage -> new Outage(outage.recovered(), silent.apply(outage), outage.cause(), null);
+        beforeMigration.forEach((guest, outage) -> all.put(guest, measured.apply(outage)));
+        ended.forEach((guest, outage) -> all.put(guest, measured.apply(outage).after(all.get(guest))));
         return all;
     }
 

@@ -24,6 +24,7 @@ public final class ReceiptFields {
                 .and("guest", receipt.guest())
                 .and("kind", receipt.kind())
                 .and("drill", receipt.isDrill())
+                .and("live", receipt.isLive())
                 .and("from", runner(receipt.from()))
                 .and("to", runner(receipt.to()))
                 .and("begunAt", receipt.begunAt())

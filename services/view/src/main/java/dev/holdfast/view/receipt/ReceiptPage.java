@@ -89,13 +89,13 @@ public final class ReceiptPage {
     private String written() {
         Instant at = receipt.recovered().at();
         add("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-                + "<meta name=\"viewport\" content=\"width=device-width\">\n<title>Outage of %s, receipt %s</title>\n"
-                + "<style>", receipt.guest(), receipt.number());
+                + "<meta name=\"viewport\" content=\"width=device-width\">\n<title>%s of %s, receipt %s</title>\n"
+                + "<style>", receipt.isLive() ? "Live migration" : "Outage", receipt.guest(), receipt.number());
         page.append(style());
-        add("</style>\n</head>\n<body>\n<p class=\"over\"><span>Outage receipt no. %s</span><span>Cluster %s</span></p>\n",
-                receipt.number(), cluster);
-        add("<h1>%s was away%s</h1>\n", receipt.guest(),
-                receipt.silent() == null ? "" : " for " + ReceiptWords.outage(receipt));
+        add("</style>\n</head>\n<body>\n<p class=\"over\"><span>%s receipt no. %s</span><span>Cluster %s</span></p>\n",
+                receipt.isLive() ? "Migration" : "Outage", receipt.number(), cluster);
+        add("<h1>%s %s</h1>\n", receipt.guest(), receipt.isLive() ? "migrated live"
+                : "was away" + (receipt.silent() == null ? "" : " for " + ReceiptWords.outage(receipt)));
         add("<p>%s, %s. Time zone: %s.</p>\n",
                 Wording.capitalized(ReceiptWords.way(receipt)), words.day(at), words.zone(at));
         if (receipt.asked() != null) {

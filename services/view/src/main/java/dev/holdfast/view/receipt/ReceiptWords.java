@@ -55,8 +55,8 @@ public final class ReceiptWords {
                 : zone.getId() + ", UTC" + offset;
     }
 
-    public static String kind(Kind kind) {
-        return switch (kind) {
+    public static String kind(Receipt receipt) {
+        return receipt.isLive() ? "live migration" : switch (receipt.kind()) {
             case FAILOVER -> "failover";
             case MOVE -> "orderly move";
             case RESTART -> "restart";
@@ -66,7 +66,7 @@ public final class ReceiptWords {
     /** {@code failover from a to b}. */
     public static String way(Receipt receipt) {
         String from = receipt.from() == null ? null : receipt.from().node();
-        return kind(receipt.kind()) + (receipt.to().node().equals(from)
+        return kind(receipt) + (receipt.to().node().equals(from)
                 ? " on " + from
                 : " from " + (from == null ? "an unknown node" : from) + " to " + receipt.to().node());
     }
@@ -125,18 +125,22 @@ public final class ReceiptWords {
     /** How much of the outage the guest took for itself, which must be known. */
     static String ownStart(Receipt receipt) {
         Duration own = receipt.ownStart();
-        return Span.of(own) + " from its process to its first answer" + (receipt.silent() == null || receipt.silent().compareTo(own) < 0
+        return Span.of(own) + " from its process to its first answer" + (receipt.isLive() || receipt.silent() == null || receipt.silent().compareTo(own) < 0
                 ? ""
                 : ", after " + Span.of(receipt.silent().minus(own)) + " of the outage");
     }
 
     /** How long nobody was served, large. */
     public static String outage(Receipt receipt) {
-        return receipt.silent() == null ? "not known" : Span.of(receipt.silent());
+        return receipt.isLive() ? "none" : receipt.silent() == null ? "not known" : Span.of(receipt.silent());
     }
 
     /** How that was found, as the end of a sentence. */
     static String outageMeans(Receipt receipt) {
+        if (receipt.isLive()) {
+            return "the machine kept running, but for a short pause that is not measured here. The times are those "
+                    + "until its first probe on node " + receipt.to().node();
+        }
         if (receipt.silent() == null) {
             return receipt.begunAt() == null
                     ? "its start is no longer in the journal"

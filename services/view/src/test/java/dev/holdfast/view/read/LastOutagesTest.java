@@ -12,6 +12,7 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.view.overview.GuestLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -163,5 +164,25 @@ class LastOutagesTest {
         recovers(6);
 
         assertThat(silent()).as("75 s have passed on the log").isNull();
+    }
+
+    @Test
+    void aLiveMigrationIsNotTheLastOutageAndHidesNone() {
+        migrates(10);
+        assertThat(GuestLines.outage(outages.unmeasured().get("db"))).isNull();
+
+        recovers(100);
+        String real = GuestLines.outage(outages.unmeasured().get("db"));
+        migrates(200);
+        migrates(300);
+
+        assertThat(GuestLines.outage(outages.unmeasured().get("db"))).isNotNull().isEqualTo(real);
+        assertThat(outages.unmeasured().get("db").recovered().live()).isTrue();
+    }
+
+    private void migrates(long second) {
+        answers(second);
+        decided(second, new GuestEvent.GuestRecovered(
+                "db", "b", 8, Duration.ofSeconds(1), null, null, null, Duration.ZERO, null, Duration.ZERO, null, true));
     }
 }

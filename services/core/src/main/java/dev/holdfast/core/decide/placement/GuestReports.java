@@ -8,6 +8,7 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.GuestReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -15,9 +16,13 @@ import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Outage;
+import java.time.Duration;
 
 /** What recovery reported. Reports about a runner that is none any more change nothing. */
 public final class GuestReports {
+
+    /** The usual probe bears so much silence at any time. A machine that is silent for longer after its move had an outage. */
+    private static final Duration PROBE_AFTER_MIGRATION = Duration.ofSeconds(4);
 
     private GuestReports() {}
 
@@ -145,9 +150,13 @@ public final class GuestReports {
 
     private static GuestEvent.GuestRecovered receipt(Turn turn, GuestState guest, Runner runner) {
         Outage outage = guest.outage();
+        Duration lasted = outage.since().elapsed(turn.state().nodes());
+        boolean isLive = turn.state().hasRules(RulesVersion.V4)
+                && guest.awaitsProbeAfterMigration()
+                && lasted.compareTo(PROBE_AFTER_MIGRATION) <= 0;
         return new GuestEvent.GuestRecovered(
-                guest.name(), runner.node(), runner.epoch(), outage.since().elapsed(turn.state().nodes()),
+                guest.name(), runner.node(), runner.epoch(), lasted,
                 outage.suspected(), outage.fenced(), outage.promoted(), outage.started(), outage.fence(),
-                outage.dataLoss(), outage.snapshot());
+                outage.dataLoss(), outage.snapshot(), isLive);
     }
 }

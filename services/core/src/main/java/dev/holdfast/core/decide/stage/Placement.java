@@ -126,7 +126,8 @@ public final class Placement implements Stage {
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
             BackupRules.beforeDeclaring(turn, known, change.spec());
-            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(name, StorageNames.given(turn.state(), change.spec()), change.fresh()));
+            turn.decide(Rule.OPERATOR, new GuestEvent.GuestDeclared(
+                    name, StorageNames.given(turn.state(), change.spec()), change.fresh(), change.changes()));
             if (known == null) {
                 takeOverData(turn, change);
                 Runners.findAll(turn, name);

@@ -118,6 +118,38 @@ class MirrorRulesTest {
     }
 
     @Test
+    void aLiveMigrationIsNoOutage() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+
+        assertThat(migrateAndAnswerAfter(Duration.ofSeconds(2)).summary())
+                .isEqualTo("db runs on c after its live migration, without an outage");
+
+        cluster.orders.answers("db", false);
+        assertThat(cluster.db().awaitsProbeAfterMigration()).isFalse();
+    }
+
+    @Test
+    void aMachineThatStaysSilentAfterItsLiveMigrationHadAnOutage() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+
+        assertThat(migrateAndAnswerAfter(Duration.ofSeconds(8)).summary()).startsWith("db recovered on c after");
+    }
+
+    @Test
+    void olderRulesRecordALiveMigrationAsBefore() {
+        assertThat(migrateAndAnswerAfter(Duration.ofSeconds(2)).live()).isFalse();
+    }
+
+    private GuestEvent.GuestRecovered migrateAndAnswerAfter(Duration silence) {
+        Runner target = prepare(new OperatorCommand.Switchover("db", null));
+        say(target, syncing(target, "a"));
+        cluster.orders.stopped(first, "db", false);
+        cluster.beatsFor(silence);
+        cluster.orders.answers("db", true);
+        return cluster.last(GuestEvent.GuestRecovered.class);
+    }
+
+    @Test
     void aCancelThatComesTooLateDoesNotStopTheMachine() {
         Runner target = prepare(new OperatorCommand.Switchover("db", null));
         cluster.ask(new OperatorCommand.CancelMove("db"));
