@@ -22,6 +22,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-console</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId></dependency>
     <dependency>
       <groupId>dev.holdfast</groupId><artifactId>holdfast-view</artifactId><version>${project.version}</version>

@@ -29,6 +29,13 @@
 <label for="password">Password</label>
 <input id="password" name="password" type="password" autocomplete="current-password" maxlength="200" required autofocus="${form.way() == LoginMethod.PASSWORD}">
 </div>
+@if(form.way() == LoginMethod.NAME_AND_PASSWORD)
+<div class="field">
+<label for="code">Code</label>
+<input id="code" name="code" autocomplete="one-time-code" autocapitalize="none" spellcheck="false" maxlength="40" aria-describedby="code-hint">
+<p id="code-hint" class="hint">From your authenticator app, or a recovery code. Leave it empty if you have no second factor.</p>
+</div>
+@endif
 <div class="buttons"><button type="submit" class="primary">Log in</button></div>
 </form>
 @if(form.way() == LoginMethod.PASSWORD)

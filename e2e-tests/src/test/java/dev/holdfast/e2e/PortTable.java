@@ -131,7 +131,7 @@ final class PortTable {
         return switch (new RequestClient(config, credentials).submit(command())) {
             case Outcome.Written _ -> "its role";
             case Outcome.Refused(String reason) when reason.endsWith("may only ask for its own drain") -> "own drain";
-            case Outcome.Refused _, Outcome.Unknown _ -> NOTHING;
+            case Outcome.Refused _, Outcome.OutOfTime _, Outcome.Unknown _ -> NOTHING;
         };
     }
 

@@ -355,7 +355,11 @@ class SecurityIT {
     void eachPortAnswersEachCallerAsThePageSays() throws Exception {
         NodeSecrets added = new NodeSecrets(elsewhere.resolve("d"));
         secrets.equip(added, config.with(List.of(new NonVoter("d", 4, null))), "d");
+        changeAccess("user", "add", "oncall", "--role", "administrate");
+        changeAccess("user", "factor", "oncall");
+        cluster.await("the brokers know the person", CHECK, () -> accepts(user("oncall")));
         Map<String, List<Credentials>> callers = Map.of(
+                "password without its code", List.of(user("oncall")),
                 "nobody", List.of(),
                 "auditor", List.of(user("auditor"), certificateOf("auditor")),
                 "operator", List.of(user("operator"), certificateOf("operator")),

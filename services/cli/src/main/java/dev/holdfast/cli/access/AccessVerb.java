@@ -3,6 +3,8 @@ package dev.holdfast.cli.access;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.messaging.security.Role;
+import dev.holdfast.messaging.security.SecondFactors;
 import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.view.ExitCode;
@@ -21,6 +23,13 @@ abstract class AccessVerb extends Verb {
     }
 
     abstract void change(AccessLog log);
+
+    final void sayIfFactorIsMissing(AccessLog log, String name, Role role) {
+        SecondFactors factors = log.read().factors();
+        if (factors.isNeededBy(name, role) && factors.of(name).isEmpty()) {
+            screen().progress(name + " can change nothing without a second factor: ./holdfast security user factor " + name);
+        }
+    }
 
     final ClusterSecrets secrets() {
         return clusterFolder().secrets();

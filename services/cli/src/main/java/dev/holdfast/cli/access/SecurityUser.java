@@ -1,16 +1,11 @@
 package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Group;
-import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.operations.security.AccessLog;
-import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.operations.security.People;
-import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
-import dev.holdfast.view.output.Listing;
-import dev.holdfast.view.read.ClusterAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +19,8 @@ import picocli.CommandLine.Parameters;
                     + "account.",
         },
         footer = "  ./holdfast security user add nightshift --role operate",
-        subcommands = {SecurityUser.Add.class, SecurityUser.Show.class, SecurityUser.SetRole.class, SecurityUser.Remove.class})
+        subcommands = {SecurityUser.Add.class, SecurityUserList.class, SecurityUser.SetRole.class, SecurityUserFactor.class,
+            SecurityUser.Remove.class})
 final class SecurityUser extends Group {
 
     @Command(
@@ -43,6 +39,7 @@ final class SecurityUser extends Group {
         void change(AccessLog log) {
             String name = People.nameOf(user);
             new People(log).add(name, role);
+            sayIfFactorIsMissing(log, name, role);
             screen().result("""
                     %s has the role %s. Next: copy these files to their computer, and delete the password here.
                       %s  as FOLDER/cluster.yaml
@@ -51,28 +48,6 @@ final class SecurityUser extends Group {
                     There: HOLDFAST_USER=%s ./holdfast status --data FOLDER""".formatted(
                             name, role, clusterFolder().clusterYaml(), secrets().authority(), secrets().passwordOf(name), name),
                     Fields.of("user", name).and("role", role.toString()).and("file", secrets().passwordOf(name).toString()));
-        }
-    }
-
-    @Command(
-            name = "list",
-            description = "List the users that have a password, with their roles.",
-            footer = "  ./holdfast security user list")
-    static final class Show extends Verb {
-
-        private static final Listing<People.User> LISTING = new Listing<People.User>(
-                        row -> Fields.of("user", row.name()).and("role", row.role().toString()).and("shared", row.shared()))
-                .column("USER", People.User::name)
-                .column("ROLE", row -> row.role().toString())
-                .column("NAME IN THE LOG", row -> row.shared() ? "as typed" : "proven");
-
-        @Override
-        public Integer call() {
-            ClusterCertificates.requireSecure(config(), data());
-            try (ClusterAccess access = access()) {
-                screen().list(LISTING, People.list(access));
-            }
-            return ExitCode.OK;
         }
     }
 
@@ -92,6 +67,7 @@ final class SecurityUser extends Group {
         void change(AccessLog log) {
             String name = People.nameOf(user);
             new People(log).setRole(name, role);
+            sayIfFactorIsMissing(log, name, role);
             screen().result(name + " has the role " + role + ".", Fields.of("user", name).and("role", role.toString()));
         }
     }

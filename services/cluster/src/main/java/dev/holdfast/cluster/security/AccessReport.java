@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  * @param authorityEnd of the newest authority that it trusts
  * @param authorities how many it trusts
  * @param clusterId of the node that said it; empty if it named none, as older releases do
+ * @param checksCodes whether its release knows second factors
  */
 public record AccessReport(
         long version, Instant end, Instant overdue, boolean renews, Instant authorityEnd, int authorities,
-        boolean encryptedCopies, String clusterId) {
+        boolean encryptedCopies, String clusterId, boolean checksCodes) {
 
     private static final int CLUSTER_FIELD = 7;
+    private static final int CODES_FIELD = 8;
 
     public static AccessReport of(NodeConfig config, NodeSecrets secrets) throws IOException {
         AccessList list = secrets.accessList();
@@ -43,7 +45,8 @@ public record AccessReport(
         List<X509Certificate> trusted = Authority.certificates(secrets.authority());
         return new AccessReport(
                 list.version(), Collections.min(ends), Collections.min(overdue), Files.exists(secrets.issuer()),
-                trusted.getLast().getNotAfter().toInstant(), trusted.size(), list.encryptedCopies(), config.cluster().clusterId());
+                trusted.getLast().getNotAfter().toInstant(), trusted.size(), list.encryptedCopies(), config.cluster().clusterId(),
+                true);
     }
 
     /** Empty if the line is none. Later releases may add fields. */
@@ -53,7 +56,8 @@ public record AccessReport(
             return Optional.of(new AccessReport(
                     Long.parseLong(fields[0]), Instant.parse(fields[1]), Instant.parse(fields[2]), Boolean.parseBoolean(fields[3]),
                     Instant.parse(fields[4]), Integer.parseInt(fields[5]), Boolean.parseBoolean(fields[6]),
-                    fields.length > CLUSTER_FIELD ? fields[CLUSTER_FIELD] : ""));
+                    fields.length > CLUSTER_FIELD ? fields[CLUSTER_FIELD] : "",
+                    fields.length > CODES_FIELD && Boolean.parseBoolean(fields[CODES_FIELD])));
         } catch (NumberFormatException | DateTimeException | IndexOutOfBoundsException foreign) {
             return Optional.empty();
         }
@@ -65,7 +69,7 @@ public record AccessReport(
     }
 
     public String line() {
-        return Stream.of(version, end, overdue, renews, authorityEnd, authorities, encryptedCopies, clusterId)
+        return Stream.of(version, end, overdue, renews, authorityEnd, authorities, encryptedCopies, clusterId, checksCodes)
                 .map(String::valueOf)
                 .collect(Collectors.joining("\t", "", "\n"));
     }

@@ -61,6 +61,11 @@ public record ClusterSecrets(Path folder) {
         return folder.resolve(user + ".password");
     }
 
+    /** Holds what 'login' got for a code. */
+    public Path ticketOf(String user) {
+        return folder.resolve(user + ".ticket");
+    }
+
     /** Public key of a node's signatures, as the settings name it: X.509, base64. */
     public Path signingKeyOf(String node) {
         return folder.resolve("nodes").resolve(node + ".pub");

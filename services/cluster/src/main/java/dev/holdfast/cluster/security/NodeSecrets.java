@@ -72,6 +72,11 @@ public record NodeSecrets(Path folder) {
         return folder.resolve("node.key");
     }
 
+    /** The keys of people's second factors, and what was used of them; only on a voter. */
+    public Path factors() {
+        return folder.resolve("factors");
+    }
+
     /** How one of its services proves to the brokers who it is. */
     public Credentials of(ServiceName service) {
         return new Credentials.Certificate(identity(service), authority());

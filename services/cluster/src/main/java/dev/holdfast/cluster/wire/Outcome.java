@@ -14,10 +14,14 @@ public sealed interface Outcome {
     /** Whether it was written is not known. To ask again does no harm: ids and versions count once. */
     record Unknown(String reason) implements Outcome {}
 
+    /** Refused because of the time of its ticket. A voter with another clock may take it. */
+    record OutOfTime(String reason) implements Outcome {}
+
     static Outcome read(DataInputStream in) throws IOException {
         return switch (in.readByte()) {
             case 'W' -> new Written(in.readLong());
             case 'R' -> new Refused(in.readUTF());
+            case 'T' -> new OutOfTime(in.readUTF());
             default -> new Unknown(in.readUTF());
         };
     }
@@ -30,6 +34,10 @@ public sealed interface Outcome {
             }
             case Refused(String reason) -> {
                 out.writeByte('R');
+                out.writeUTF(reason);
+            }
+            case OutOfTime(String reason) -> {
+                out.writeByte('T');
                 out.writeUTF(reason);
             }
             case Unknown(String reason) -> {

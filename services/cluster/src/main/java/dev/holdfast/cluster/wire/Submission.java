@@ -11,23 +11,20 @@ import java.util.List;
  * A record that somebody wants on the log.
  *
  * @param user empty, like the password, from a node: it shows its certificate
+ * @param ticket empty without a second factor
  * @param value as on the topic; empty to remove what the key names
  */
-public record Submission(String user, String password, String topic, String key, byte[] value) {
+public record Submission(String user, String password, String ticket, String topic, String key, byte[] value) implements Inquiry {
 
     /** How long a node may take to write it to the log. */
     public static final Duration WRITE_WITHIN = Duration.ofSeconds(10);
     /** How long a client may take to send it. */
     public static final Duration ASK_WITHIN = Duration.ofSeconds(10);
 
-    private static final int FORMAT = 1;
     private static final int MOST_BYTES = 1 << 20;
 
-    public static Submission read(DataInputStream in) throws IOException {
-        if (in.readInt() != FORMAT) {
-            throw new IOException("the request is not in this release's format");
-        }
-        return new Submission(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), value(in));
+    static Submission read(DataInputStream in, String ticket) throws IOException {
+        return new Submission(in.readUTF(), in.readUTF(), ticket, in.readUTF(), in.readUTF(), value(in));
     }
 
     private static byte[] value(DataInputStream in) throws IOException {
@@ -42,8 +39,14 @@ public record Submission(String user, String password, String topic, String key,
         return value;
     }
 
-    void write(DataOutputStream out) throws IOException {
-        out.writeInt(FORMAT);
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+        if (ticket.isEmpty()) {
+            out.writeInt(SUBMISSION);
+        } else {
+            out.writeInt(SUBMISSION_WITH_TICKET);
+            out.writeUTF(ticket);
+        }
         for (String text : List.of(user, password, topic, key)) {
             out.writeUTF(text);
         }

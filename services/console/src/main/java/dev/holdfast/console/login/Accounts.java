@@ -1,5 +1,6 @@
 package dev.holdfast.console.login;
 
+import dev.holdfast.cluster.wire.Admission;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import java.util.Optional;
@@ -9,6 +10,11 @@ public interface Accounts {
 
     /** May take half a minute, or longer if the role is hard to read. */
     Proof prove(String name, String password);
+
+    /** Trades password and code for a ticket. The code may be empty. */
+    default Admission admit(String name, String password, String code) {
+        return new Admission.NotNeeded();
+    }
 
     /** The password, if it is in a file of the console or of the cluster anyway. */
     default Optional<String> kept(String name) {

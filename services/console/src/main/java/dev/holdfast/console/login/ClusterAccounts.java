@@ -3,12 +3,16 @@ package dev.holdfast.console.login;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.cluster.wire.Admission;
+import dev.holdfast.cluster.wire.RequestClient;
 import dev.holdfast.console.http.StateFolder;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.AccessRules;
 import dev.holdfast.messaging.security.AccessTopic;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.Role;
+import dev.holdfast.messaging.security.SecondFactors;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
@@ -38,8 +42,6 @@ public final class ClusterAccounts implements Accounts {
     /** Passwords are made by {@link ClusterSecrets#newPassword}. */
     private static final Pattern PASSWORD = Pattern.compile("\\p{Graph}{1,200}");
 
-    private static final Map<String, Role> SHARED =
-            Map.of(ClusterSecrets.AUDITOR, Role.LOOK, ClusterSecrets.OPERATOR, Role.ADMINISTRATE);
     private static final int ANSWER_WITHIN_MS = 30_000;
     /** No lease depends on a login, so it waits longer for a busy broker than other clients do. */
     private static final Map<String, Object> PATIENT = Map.of(
@@ -60,20 +62,14 @@ public final class ClusterAccounts implements Accounts {
 
     @Override
     public Proof prove(String name, String password) {
-        if (!NAME.matcher(name).matches() || !PASSWORD.matcher(password).matches()) {
+        if (!isWellFormed(name, password)) {
             return new Proof.Refused();
         }
         try (ClusterAccess access = connect(name, password)) {
-            if (!clusterIdSeenBy(access.cluster(), name, password)
-                    .equals(access.cluster().clusterId())) {
-                return new Proof.NoAnswer(
-                        "Another cluster answers at these addresses, so the password cannot be checked.");
-            }
-            return SHARED.containsKey(name)
-                    ? new Proof.Proven(SHARED.get(name))
-                    : listOf(access)
-                            .map(list -> inList(list, name, Tokens.hash(password)))
-                            .orElseGet(Proof.RoleUnknown::new);
+            Optional<Proof> byBroker = askBroker(access.cluster(), name, password);
+            return byBroker.orElseGet(() -> listOf(access)
+                    .map(list -> inList(list, name, Tokens.hash(password)))
+                    .orElseGet(Proof.RoleUnknown::new));
         } catch (ExecutionException failed) {
             return meaningOf(failed.getCause());
         } catch (KafkaException | Failure failed) {
@@ -84,17 +80,44 @@ public final class ClusterAccounts implements Accounts {
         }
     }
 
-    /** Any one broker answers this from memory, also without a quorum. */
-    private String clusterIdSeenBy(ClusterConfig cluster, String name, String password)
+    @Override
+    public Admission admit(String name, String password, String code) {
+        if (ClusterSecrets.USERS.contains(name) || !isWellFormed(name, password)) {
+            return new Admission.NotNeeded();
+        }
+        try {
+            ClusterConfig cluster = config.get();
+            return new RequestClient(cluster, typed(cluster, name, password)).logIn(code);
+        } catch (KafkaException | Failure failed) {
+            LOG.warn("A code could not be checked: {}", failed.toString());
+            return new Admission.Unknown("the console cannot reach the cluster");
+        }
+    }
+
+    private static boolean isWellFormed(String name, String password) {
+        return NAME.matcher(name).matches() && PASSWORD.matcher(password).matches();
+    }
+
+    /** Any one broker answers this from memory, also without a quorum. Empty if the access list has the rest. */
+    private Optional<Proof> askBroker(ClusterConfig cluster, String name, String password)
             throws ExecutionException, InterruptedException {
         Map<String, Object> settings =
                 new ClientSettings(cluster.brokersForUsers(), "console", typed(cluster, name, password)).admin("login");
         settings.putAll(PATIENT);
         Admin admin = Admin.create(settings);
         try {
-            return admin.describeCluster(new DescribeClusterOptions().timeoutMs(ANSWER_WITHIN_MS))
+            String found = admin.describeCluster(new DescribeClusterOptions().timeoutMs(ANSWER_WITHIN_MS))
                     .clusterId()
                     .get();
+            if (!found.equals(cluster.clusterId())) {
+                return Optional.of(new Proof.NoAnswer(
+                        "Another cluster answers at these addresses, so the password cannot be checked."));
+            }
+            if (!ClusterSecrets.USERS.contains(name)) {
+                return Optional.empty();
+            }
+            boolean writes = name.equals(ClusterSecrets.OPERATOR) && AccessRules.mayOperatorWrite(admin);
+            return Optional.of(new Proof.Proven(writes ? Role.ADMINISTRATE : Role.LOOK));
         } finally {
             admin.close(Duration.ZERO);
         }
@@ -115,8 +138,15 @@ public final class ClusterAccounts implements Accounts {
     static Proof inList(AccessList list, String name, String passwordHash) {
         return Optional.ofNullable(list.people().get(name))
                 .filter(person -> person.passwordHash().equals(passwordHash))
-                .<Proof>map(person -> new Proof.Proven(person.role()))
+                .<Proof>map(
+                        person -> new Proof.Proven(person.role(), neededFactor(list.factors(), name, person.role())))
                 .orElseGet(Proof.Refused::new);
+    }
+
+    private static String neededFactor(SecondFactors factors, String name, Role role) {
+        return factors.of(name)
+                .map(SecondFactors.Factor::id)
+                .orElse(factors.isNeededBy(name, role) ? Proof.Proven.MISSING : "");
     }
 
     private static Optional<AccessList> listOf(ClusterAccess access) {
@@ -132,7 +162,7 @@ public final class ClusterAccounts implements Accounts {
 
     @Override
     public Proof proveHash(String name, String passwordHash) {
-        if (SHARED.containsKey(name)) {
+        if (ClusterSecrets.USERS.contains(name)) {
             return new Proof.Refused();
         }
         try (ClusterAccess access = LeastRights.open(config.get(), folder)) {
@@ -145,7 +175,7 @@ public final class ClusterAccounts implements Accounts {
     @Override
     public Optional<String> kept(String name) {
         try {
-            return SHARED.containsKey(name)
+            return ClusterSecrets.USERS.contains(name)
                     ? Optional.of(StateFolder.text(folder.secrets().passwordOf(name)))
                     : Optional.empty();
         } catch (IOException missing) {

@@ -38,9 +38,10 @@ record LoggedIn(Sessions sessions, String key, String name, String token) implem
         Proof proof = sessions.prove(session);
         sessions.apply(key, proof);
         return switch (proof) {
-            case Proof.Proven(Role role) when role == Role.LOOK -> throw Failure.failed("You may only look.");
-            case Proof.Proven _ -> sessions.accounts().connect(name, password);
-            case Proof.Refused _ -> throw Failure.failed("Your password no longer works. Log in again.");
+            case Proof.Proven(Role role, String _) when role == Role.LOOK -> throw Failure.failed("You may only look.");
+            case Proof.Proven _ -> sessions.accounts().connect(name, password).withTicket(session.second()::ticket);
+            case Proof.Refused _ ->
+                throw Failure.failed("Your password no longer works, or you need a new code. Log in again.");
             case Proof.RoleUnknown _ ->
                 throw Failure.failed("Your role cannot be read: the cluster may have no quorum. Nothing was sent.");
             case Proof.NoAnswer(String reason) -> throw Failure.failed(reason + " Nothing was sent.");

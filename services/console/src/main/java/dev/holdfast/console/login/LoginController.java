@@ -1,10 +1,12 @@
 package dev.holdfast.console.login;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.wire.Admission;
 import dev.holdfast.console.http.Call;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Responses;
 import dev.holdfast.messaging.security.Role;
+import dev.holdfast.view.output.Wording;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
@@ -17,6 +19,7 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +63,7 @@ final class LoginController {
     /** The answer to any address with a secret in it. */
     HttpResponse<String> bySecret(Call call) {
         String secret = call.parameter("secret");
-        if (!(sessions.accounts().prove("", secret) instanceof Proof.Proven(Role role))) {
+        if (!(sessions.accounts().prove("", secret) instanceof Proof.Proven(Role role, String _))) {
             return form(call, 403, "The secret in this address is wrong.", false);
         }
         String path = call.target().split("\\?", 2)[0];
@@ -75,7 +78,7 @@ final class LoginController {
         MutableHttpResponse<String> onward = isFromAnotherSite(call) ? onward(next) : Responses.seeOther(next);
         return earlier.equals(Optional.of(secret))
                 ? onward
-                : onward.header(SET_COOKIE, begin(call, "", secret, Optional.of(role)));
+                : onward.header(SET_COOKIE, begin(call, "", secret, Optional.of(role), SecondProof.NONE));
     }
 
     private static boolean isFromAnotherSite(Call call) {
@@ -106,11 +109,26 @@ final class LoginController {
                 ? ""
                 : call.parameter("name").strip().toLowerCase(Locale.ROOT);
         String password = call.parameter("password").strip();
-        Proof proof =
-                attempts.run(call.client(), name, () -> sessions.accounts().prove(name, password));
+        AtomicReference<Admission> admission = new AtomicReference<>();
+        Proof proof = attempts.run(call.client(), name, () -> {
+            // The code first: it would be too old after a slow check of the password.
+            admission.set(sessions.accounts().admit(name, password, call.parameter("code")));
+            return admission.get() instanceof Admission.Refused
+                    ? new Proof.Refused()
+                    : sessions.accounts().prove(name, password);
+        });
+        if (admission.get() instanceof Admission.Refused(String reason)) {
+            LOG.warn("The code of {} from {} was refused", name, call.client());
+            return form(call, 403, Wording.here(reason), false);
+        }
+        SecondProof second = SecondProof.of(admission.get());
         return switch (proof) {
-            case Proof.Proven(Role role) -> enter(call, begin(call, name, password, Optional.of(role)));
-            case Proof.RoleUnknown _ -> enter(call, begin(call, name, password, Optional.empty()));
+            case Proof.Proven proven
+            when !proven.isMetBy(second) ->
+                form(call, 503, "No voter could check your code. Try again with the next one.", false);
+            case Proof.Proven(Role role, String _) ->
+                enter(call, begin(call, name, password, Optional.of(role), second));
+            case Proof.RoleUnknown _ -> enter(call, begin(call, name, password, Optional.empty(), second));
             case Proof.NoAnswer(String reason) -> form(call, 503, reason, true);
             case Proof.Refused _ -> {
                 // Not the name: people type their password into that field by mistake.
@@ -122,9 +140,9 @@ final class LoginController {
     }
 
     /** Returns the cookie of the new session. */
-    private String begin(Call call, String name, String password, Optional<Role> role) {
+    private String begin(Call call, String name, String password, Optional<Role> role, SecondProof second) {
         LOG.info("{} logged in from {}", name.isEmpty() ? "A visitor" : name, call.client());
-        String cookie = sessions.begin(name, password, role);
+        String cookie = sessions.begin(name, password, role, second);
         return call.setCookie(SESSION_COOKIE, cookie, Sessions.LIFETIME.toSeconds());
     }
 

@@ -10,10 +10,17 @@ import java.util.Optional;
  * @param password only ever in memory, so it may be missing after a restart
  * @param due when the password is checked again
  */
-record Session(String name, Role role, Instant end, String passwordHash, Optional<String> password, Instant due) {
+record Session(
+        String name,
+        Role role,
+        Instant end,
+        String passwordHash,
+        Optional<String> password,
+        SecondProof second,
+        Instant due) {
 
     Session with(Role nextRole, Instant nextDue) {
-        return new Session(name, nextRole, end, passwordHash, password, nextDue);
+        return new Session(name, nextRole, end, passwordHash, password, second, nextDue);
     }
 
     @Override

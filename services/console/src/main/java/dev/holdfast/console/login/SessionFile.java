@@ -36,14 +36,17 @@ record SessionFile(StateFolder state, String label) {
                 if (fields.length < FIELDS) {
                     throw new IOException("a line is too short");
                 }
+                // The id of a second factor follows the name.
+                String[] person = fields[4].split(" ", 2);
                 sessions.put(
                         fields[0],
                         new Session(
-                                fields[4],
+                                person[0],
                                 Role.valueOf(fields[1]),
                                 Instant.parse(fields[2]),
                                 fields[3],
                                 Optional.empty(),
+                                new SecondProof(person.length > 1 ? person[1] : "", ""),
                                 Instant.MIN));
             }
             return sessions;
@@ -86,8 +89,8 @@ record SessionFile(StateFolder state, String label) {
 
     private static String line(Map.Entry<String, Session> entry) {
         Session session = entry.getValue();
+        String person = (session.name() + " " + session.second().factor()).strip();
         return "%s %s %s %s %s\n"
-                .formatted(
-                        entry.getKey(), session.role().name(), session.end(), session.passwordHash(), session.name());
+                .formatted(entry.getKey(), session.role().name(), session.end(), session.passwordHash(), person);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.console.login;
 
+import dev.holdfast.cluster.factor.Ticket;
 import dev.holdfast.console.http.StateFolder;
 import dev.holdfast.messaging.security.Role;
 import java.time.Duration;
@@ -14,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Who is logged in, by the hash of their cookie. A session ends after its lifetime, at logout, and when its password is
- * refused. It does not end because nobody answers.
+ * refused or its person has a new second factor. It does not end because nobody answers.
  */
 public final class Sessions {
 
-    static final Duration LIFETIME = Duration.ofHours(8);
+    static final Duration LIFETIME = Ticket.LIFETIME;
     static final Duration PROVE_EVERY = Duration.ofMinutes(5);
     static final Duration RETRY_AFTER = Duration.ofSeconds(15);
     /** One more ends the oldest. The cluster limits the number of names. */
@@ -38,7 +39,16 @@ public final class Sessions {
         file.read().forEach((key, old) -> {
             Optional<String> password = accounts.kept(old.name());
             if (password.map(Tokens::hash).orElse(old.passwordHash()).equals(old.passwordHash())) {
-                byKey.put(key, new Session(old.name(), old.role(), old.end(), old.passwordHash(), password, old.due()));
+                byKey.put(
+                        key,
+                        new Session(
+                                old.name(),
+                                old.role(),
+                                old.end(),
+                                old.passwordHash(),
+                                password,
+                                old.second(),
+                                old.due()));
             }
         });
     }
@@ -52,7 +62,7 @@ public final class Sessions {
      *
      * @param role empty if it is not known yet; until then the person may look
      */
-    synchronized String begin(String name, String password, Optional<Role> role) {
+    synchronized String begin(String name, String password, Optional<Role> role, SecondProof second) {
         byKey.entrySet().stream()
                 .filter(entry -> entry.getValue().name().equals(name))
                 .sorted(Map.Entry.comparingByValue(
@@ -71,6 +81,7 @@ public final class Sessions {
                         now.plus(LIFETIME),
                         Tokens.hash(password),
                         Optional.of(password),
+                        second,
                         now.plus(role.isPresent() ? PROVE_EVERY : RETRY_AFTER)));
         file.write(byKey);
         return cookie;
@@ -97,6 +108,7 @@ public final class Sessions {
                 List<?> account = List.of(
                         session.name(),
                         session.passwordHash(),
+                        session.second().factor(),
                         session.password().isPresent());
                 apply(key, proofs.computeIfAbsent(account, _ -> prove(session)));
             }
@@ -104,9 +116,10 @@ public final class Sessions {
     }
 
     Proof prove(Session session) {
-        return session.password()
+        Proof proof = session.password()
                 .map(password -> accounts.prove(session.name(), password))
                 .orElseGet(() -> accounts.proveHash(session.name(), session.passwordHash()));
+        return proof instanceof Proof.Proven proven && !proven.isMetBy(session.second()) ? new Proof.Refused() : proof;
     }
 
     synchronized void apply(String key, Proof proof) {
@@ -118,7 +131,7 @@ public final class Sessions {
             case Proof.Refused _ -> end(key);
             case Proof.NoAnswer _, Proof.RoleUnknown _ ->
                 byKey.put(key, session.with(session.role(), clock.instant().plus(RETRY_AFTER)));
-            case Proof.Proven(Role role) -> {
+            case Proof.Proven(Role role, String _) -> {
                 byKey.put(key, session.with(role, clock.instant().plus(PROVE_EVERY)));
                 if (role != session.role()) {
                     file.write(byKey);

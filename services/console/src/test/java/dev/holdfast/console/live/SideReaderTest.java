@@ -53,7 +53,8 @@ class SideReaderTest {
 
     private static AccessReport expired(String clusterId) {
         Instant end = NOW.minusSeconds(1);
-        String line = new AccessReport(1, end, end, true, NOW.plus(Duration.ofDays(3_000)), 1, true, clusterId).line();
+        String line =
+                new AccessReport(1, end, end, true, NOW.plus(Duration.ofDays(3_000)), 1, true, clusterId, true).line();
         return AccessReport.parse(line).orElseThrow();
     }
 }

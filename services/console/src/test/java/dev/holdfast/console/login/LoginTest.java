@@ -346,7 +346,7 @@ class LoginTest {
         verdict = new Proof.Proven(Role.LOOK);
         assertThat(act().body()).contains("You may only look.");
         verdict = new Proof.Refused();
-        assertThat(act().body()).contains("Your password no longer works.");
+        assertThat(act().body()).contains("Your password no longer works");
 
         assertThat(browser.get("/").status()).isEqualTo(303);
     }
@@ -404,15 +404,15 @@ class LoginTest {
 
     @Test
     void oneSessionTooManyEndsTheOldestOfThatName() {
-        String other = sessions.begin("dayshift", PASSWORD, Optional.empty());
+        String other = sessions.begin("dayshift", PASSWORD, Optional.empty(), SecondProof.NONE);
         logIn("nightshift", PASSWORD);
         now = now.plusSeconds(1);
         for (int i = 1; i < Sessions.MOST_OF_A_NAME; i++) {
-            sessions.begin("nightshift", PASSWORD, Optional.empty());
+            sessions.begin("nightshift", PASSWORD, Optional.empty(), SecondProof.NONE);
         }
         assertThat(browser.get("/").status()).isEqualTo(200);
 
-        sessions.begin("nightshift", PASSWORD, Optional.empty());
+        sessions.begin("nightshift", PASSWORD, Optional.empty(), SecondProof.NONE);
 
         assertThat(browser.get("/").status()).isEqualTo(303);
         assertThat(LoggedIn.of(sessions, other)).isPresent();

@@ -38,14 +38,15 @@ public record AccessList(
         List<String> revoked,
         Map<String, Person> people,
         long certificateSeconds,
-        boolean encryptedCopies) {
+        boolean encryptedCopies,
+        SecondFactors factors) {
 
     public static final Duration DEFAULT_LIFETIME = Duration.ofDays(2 * 365);
 
     /** Of a cluster that has none yet. */
     public static final AccessList NONE = new AccessList(
             new Revision(0, "", "", ""), List.of(), List.of(), Map.of(), Map.of(), List.of(), Map.of(),
-            DEFAULT_LIFETIME.toSeconds(), false);
+            DEFAULT_LIFETIME.toSeconds(), false, SecondFactors.NONE);
 
     private static final int MOST_AUTHORITIES = 8;
     private static final int MOST_REVOKED = 2000;
@@ -64,6 +65,7 @@ public record AccessList(
         shutOut = Collections.unmodifiableMap(new TreeMap<>(shutOut));
         revoked = List.copyOf(revoked);
         people = Collections.unmodifiableMap(new TreeMap<>(people));
+        factors = Objects.requireNonNullElse(factors, SecondFactors.NONE).onlyOf(people.keySet());
         requireAtMost(authorities.size(), MOST_AUTHORITIES, "authorities", "'./holdfast security authority retire' ends the old ones");
         requireAtMost(revoked.size(), MOST_REVOKED, "revoked certificates", "renew the authority and retire the old one instead");
         requireAtMost(people.size(), MOST_PEOPLE, "people", "remove some with './holdfast security user remove'");
@@ -93,6 +95,12 @@ public record AccessList(
         return Optional.ofNullable(JSON.readValue(json, AccessList.class)).orElseThrow(() -> new IOException("no access list"));
     }
 
+    /** A release before 0.4 writes a list without the second factors, which must not turn them off. */
+    static AccessList parse(byte[] json, AccessList before) throws IOException {
+        AccessList read = parse(json);
+        return JSON.readTree(json).has("factors") ? read : read.with(before.factors());
+    }
+
     public String json() {
         try {
             return JSON.writeValueAsString(this);
@@ -115,7 +123,8 @@ public record AccessList(
     }
 
     public AccessList with(Revision next) {
-        return new AccessList(next, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                next, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
     }
 
     /** The node that holds the key of the newest authority; empty if none does. */
@@ -128,38 +137,50 @@ public record AccessList(
         List<String> nodes = next.stream()
                 .map(each -> each.equals(next.getLast()) ? node : authorityNodes.get(authorities.indexOf(each)))
                 .toList();
-        return new AccessList(revision, next, nodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                revision, next, nodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
     }
 
     public AccessList withIssuers(Map<String, String> next) {
-        return new AccessList(revision, authorities, authorityNodes, next, shutOut, revoked, people, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                revision, authorities, authorityNodes, next, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
     }
 
     /** @param key the public key of the node's machine: X.509, base64 */
     public AccessList withShutOut(String node, String key) {
         Map<String, List<String>> next = new TreeMap<>(shutOut);
         next.put(node, plus(shutOut.getOrDefault(node, List.of()), NodeCertificate.fingerprint(key)));
-        return new AccessList(revision, authorities, authorityNodes, issuers, next, revoked, people, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, next, revoked, people, certificateSeconds, encryptedCopies, factors);
     }
 
     public AccessList withRevoked(BigInteger serial) {
         List<String> next = plus(revoked, serial.toString(16));
-        return new AccessList(revision, authorities, authorityNodes, issuers, shutOut, next, people, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, next, people, certificateSeconds, encryptedCopies, factors);
     }
 
     /** @param person empty to remove the name */
     public AccessList withPerson(String name, Optional<Person> person) {
         Map<String, Person> next = new TreeMap<>(people);
         next.compute(name, (_, _) -> person.orElse(null));
-        return new AccessList(revision, authorities, authorityNodes, issuers, shutOut, revoked, next, certificateSeconds, encryptedCopies);
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, next, certificateSeconds, encryptedCopies, factors);
     }
 
     public AccessList withLifetime(Duration next) {
-        return new AccessList(revision, authorities, authorityNodes, issuers, shutOut, revoked, people, next.toSeconds(), encryptedCopies);
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, next.toSeconds(), encryptedCopies, factors);
     }
 
     public AccessList withEncryptedCopies() {
-        return new AccessList(revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, true);
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, true, factors);
+    }
+
+    public AccessList with(SecondFactors next) {
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, next);
     }
 
     private static List<String> plus(List<String> some, String more) {

@@ -31,6 +31,7 @@ public final class AccessRules {
     private static final String RESOURCE = "/acls.yaml";
     private static final String ANY_HOST = "*";
     private static final String AUDITOR = "User:auditor";
+    private static final String OPERATOR = "operator";
 
     private AccessRules() {}
 
@@ -57,6 +58,26 @@ public final class AccessRules {
                 .toList();
     }
 
+    /** The shared operator has no second factor. Where one is required, it is an auditor. */
+    public static List<AclBinding> under(SecondFactors factors) {
+        List<AclBinding> rules = all();
+        if (factors.required()) {
+            rules.removeIf(AccessRules::isOfOperator);
+            rules.addAll(ofPerson(OPERATOR));
+        }
+        return rules;
+    }
+
+    /** Whether the brokers let the shared operator write. Any one broker answers this, also without a quorum. */
+    public static boolean mayOperatorWrite(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
+                .anyMatch(rule -> isOfOperator(rule) && rule.entry().operation() == AclOperation.WRITE);
+    }
+
+    private static boolean isOfOperator(AclBinding rule) {
+        return rule.entry().principal().equals("User:" + OPERATOR);
+    }
+
     private static AclBinding grantedTo(String principal, AclBinding rule) {
         AccessControlEntry entry = rule.entry();
         return new AclBinding(
@@ -69,12 +90,12 @@ public final class AccessRules {
      * @return how many rules there are
      * @throws ExecutionException with Kafka's reason
      */
-    public static int apply(Admin admin) throws ExecutionException, InterruptedException {
-        List<AclBinding> wanted = all();
+    public static int apply(Admin admin, SecondFactors factors) throws ExecutionException, InterruptedException {
+        List<AclBinding> wanted = under(factors);
         Collection<AclBinding> present = admin.describeAcls(AclBindingFilter.ANY).values().get();
         admin.createAcls(wanted.stream().filter(rule -> !present.contains(rule)).toList()).all().get();
         admin.deleteAcls(present.stream()
-                        .filter(rule -> !wanted.contains(rule) && !wanted.contains(grantedTo(AUDITOR, rule)))
+                        .filter(rule -> !wanted.contains(rule) && (isOfOperator(rule) || !wanted.contains(grantedTo(AUDITOR, rule))))
                         .map(AclBinding::toFilter)
                         .toList())
                 .all()

@@ -76,7 +76,7 @@ public final class AccessTopic {
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
         for (ConsumerRecord<byte[], byte[]> record : records) {
             try {
-                AccessList read = AccessList.parse(Objects.requireNonNullElse(record.value(), new byte[0]));
+                AccessList read = AccessList.parse(Objects.requireNonNullElse(record.value(), new byte[0]), newest);
                 newest = read.version() > newest.version() ? read : newest;
             } catch (IOException foreign) {
                 LOG.warn("{}@{} is not an access list and is ignored", NAME, record.offset());

@@ -58,6 +58,13 @@ public final class PeerTls {
         return OpenConnections.peerOf(socket.getSession()).stream().findFirst().flatMap(NodeCertificate::of);
     }
 
+    /** Whether the other side's certificate names that service or user, on whichever node. */
+    public static boolean isPeer(SSLSocket socket, String name) {
+        return OpenConnections.peerOf(socket.getSession()).stream()
+                .limit(1)
+                .anyMatch(first -> first.getSubjectX500Principal().getName().startsWith("CN=" + name + ","));
+    }
+
     private void shakeHands(SSLSocket socket, Socket carrier, Duration within) throws IOException {
         socket.setEnabledProtocols(PROTOCOLS);
         SocketDeadline deadline = new SocketDeadline(carrier, within);

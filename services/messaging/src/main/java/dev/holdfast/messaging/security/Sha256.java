@@ -5,11 +5,11 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /** The hash by which the access list names keys and passwords. */
-final class Sha256 {
+public final class Sha256 {
 
     private Sha256() {}
 
-    static String hex(byte[] bytes) {
+    public static String hex(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (GeneralSecurityException impossible) {

@@ -46,7 +46,7 @@ sealed interface Requester {
         return body.filter(OperatorCommand.class::isInstance).map(command -> ((OperatorCommand) command).request());
     }
 
-    /** Known by a password. */
+    /** Known by a password, and by a ticket if they need a second factor. */
     record User(String name, Role role) implements Requester {
 
         @Override

@@ -76,13 +76,15 @@ public final class AccessKeeper extends ThreadService {
     }
 
     private void follow(AccessTopic topic) throws IOException {
-        long applied = secrets.accessList().version();
+        AccessList applied = secrets.accessList();
         while (!Thread.currentThread().isInterrupted()) {
             AccessList list = topic.readToEnd();
-            if (list.version() > applied) {
+            // An older release has kept this version without its second factors.
+            boolean isFuller = list.version() == applied.version() && !list.factors().equals(applied.factors());
+            if (list.version() > applied.version() || isFuller) {
                 certificates.apply(list, Instant.now());
-                applied = list.version();
-                LOG.info("access list {} is in force: {}", applied, list.revision().change());
+                applied = list;
+                LOG.info("access list {} is in force: {}", list.version(), list.revision().change());
             }
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }

@@ -124,14 +124,16 @@ public final class NodeServices implements NodeService {
         agent.ifPresent(beating -> looks = () -> QuorumObservation.at(
                 watch, beating.leaseMargin(), OwnLease.of(beating, watch).isInHiccup(), undecided));
         if (beats && config.isVoter() && config.cluster().secure()) {
-            requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class)));
+            requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class),
+                    context.getBean(IdsFirst.class)::whyWaiting));
+            // Before the log answers: codes are checked without a quorum too.
+            requests.get().start();
         }
         int voters = config.cluster().voters().size();
         broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own, watch)));
         quorum.ifPresent(own -> roles.add(
                 new RoleKeeper(config, folder.run(), ServiceName.QUORUM, new QuorumRoles(own, voters), watch)));
         context.getBean(IdsFirst.class).thenStart(() -> {
-            requests.ifPresent(RequestServer::start);
             watch.begin(clients.reader("decisions"));
             quorum.ifPresent(QuorumService::start);
             roles.forEach(RoleKeeper::start);

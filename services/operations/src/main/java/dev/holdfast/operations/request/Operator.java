@@ -1,6 +1,7 @@
 package dev.holdfast.operations.request;
 
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.cluster.wire.Outcome;
 import dev.holdfast.cluster.wire.RequestClient;
 import dev.holdfast.core.decide.placement.SeenRule;
@@ -57,6 +58,8 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     private static final Duration POLL = Duration.ofMillis(200);
     /** Records in which the answer to a repeated command is looked for. */
     private static final long RECENT = 2_000;
+    private static final String CLOSED = ". The shared operator only reads where a second factor is required. Set HOLDFAST_USER to your "
+            + "own name, and run './holdfast login'";
 
     /** Whether the schemas in force carry all of the request. Those of an older release may not. */
     public boolean canAsk(OperatorCommand.Request request) {
@@ -259,6 +262,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
         return switch (voters.submit(record)) {
             case Outcome.Written(long offset) -> offset;
             case Outcome.Refused(String reason) -> throw Failure.failed("not written: " + reason);
+            case Outcome.OutOfTime(String reason) -> throw Failure.failed("not written: " + reason);
             case Outcome.Unknown(String reason) -> throw Failure.noAnswer(
                     "the request may not have been written: no voter confirmed it on port " + Ports.REQUESTS + " (" + reason + ")");
         };
@@ -271,7 +275,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
             Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
             refusal(failed).ifPresent(reason -> {
                 throw Failure.failed("not written: the brokers do not let " + access.user() + " write to " + record.topic()
-                        + " (" + reason + ")");
+                        + " (" + reason + ")" + (access.user().equals(ClusterSecrets.OPERATOR) ? CLOSED : ""));
             });
             throw Failure.noAnswer("the request may not have been written to " + record.topic() + " (" + cause.getMessage()
                     + "). The cluster has no quorum, or this machine is cut off. Run './holdfast doctor' to see which nodes answer");

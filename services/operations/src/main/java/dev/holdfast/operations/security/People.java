@@ -101,7 +101,7 @@ public final class People {
         log.change(name + " is removed", list -> list.withPerson(name, Optional.empty()));
     }
 
-    private Person known(String name) {
+    Person known(String name) {
         return Optional.ofNullable(log.read().people().get(name)).orElseThrow(() -> Failure.badInput(
                 "USER '" + name + "': no person has this name. List the users with './holdfast security user list'"));
     }
@@ -110,8 +110,9 @@ public final class People {
         List<User> users = new ArrayList<>();
         AccessLog.inForce(access).people().forEach((name, person) -> users.add(new User(name, person.role(), false)));
         Set<String> known = Attempt.to("ask for users", () -> Users.known(access.admin()));
+        boolean writes = Attempt.to("ask for the access rules", () -> AccessRules.mayOperatorWrite(access.admin()));
         ClusterSecrets.USERS.stream().filter(known::contains).forEach(name ->
-                users.add(new User(name, name.equals(ClusterSecrets.OPERATOR) ? Role.ADMINISTRATE : Role.LOOK, true)));
+                users.add(new User(name, name.equals(ClusterSecrets.OPERATOR) && writes ? Role.ADMINISTRATE : Role.LOOK, true)));
         return users;
     }
 }

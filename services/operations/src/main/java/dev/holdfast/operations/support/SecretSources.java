@@ -36,7 +36,7 @@ public final class SecretSources {
     public static List<String> ofMachine(ClusterFolder folder, Map<String, String> environment) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(folder.secrets().folder(), "*.password")) {
+                Files.newDirectoryStream(folder.secrets().folder(), "*.{password,ticket}")) {
             files.forEach(file -> read(file.toString()).ifPresent(found::add));
         } catch (IOException none) {
             // A cluster without access control has no such folder.

@@ -31,6 +31,6 @@ class AccessChecksTest {
     }
 
     private static Map<String, AccessReport> ofB(Instant authorityEnd) {
-        return Map.of("b", new AccessReport(1, END, OVERDUE, true, authorityEnd, 1, true, ""));
+        return Map.of("b", new AccessReport(1, END, OVERDUE, true, authorityEnd, 1, true, "", true));
     }
 }

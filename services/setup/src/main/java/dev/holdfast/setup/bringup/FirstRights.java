@@ -4,6 +4,7 @@ import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.AccessRules;
 import dev.holdfast.operations.bringup.Users;
 import dev.holdfast.operations.security.AccessLog;
+import dev.holdfast.operations.security.Attempt;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class FirstRights {
     void grant(Consumer<String> progress) {
         try {
             Admin admin = access.admin();
-            int rules = AccessRules.apply(admin);
+            int rules = AccessRules.apply(admin, Attempt.patiently(() -> AccessLog.inForce(access)).factors());
             List<String> made = makeUsers(admin);
             progress.accept(rules + " access rules in force" + (made.isEmpty() ? "" : ", users " + String.join(", ", made)));
         } catch (ExecutionException failed) {

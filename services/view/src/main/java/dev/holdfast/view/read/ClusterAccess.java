@@ -82,6 +82,7 @@ public final class ClusterAccess implements AutoCloseable {
     private volatile boolean isTheCluster;
     private long provenAtNanos;
     private boolean isNode;
+    private Supplier<String> ticket = () -> "";
 
     /**
      * To a cluster wherever its nodes are; whether any answers shows when something is asked. In one with access control as
@@ -91,7 +92,9 @@ public final class ClusterAccess implements AutoCloseable {
      * @throws Failure if the user's password is not there
      */
     public static ClusterAccess to(ClusterConfig cluster, ClusterFolder folder) {
-        return as(cluster, cluster.secure() ? Login.of(cluster, folder, System.getenv()) : new Credentials.None());
+        ClusterAccess access = as(cluster, cluster.secure() ? Login.of(cluster, folder, System.getenv()) : new Credentials.None());
+        access.person().ifPresent(name -> access.withTicket(TicketFile.of(folder, name, System.getenv())::read));
+        return access;
     }
 
     /** With these credentials, whatever the environment names. */
@@ -140,9 +143,24 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** Where requests go if the brokers do not take them from this user; empty if they do. */
     public Optional<RequestClient> requests() {
-        boolean isPerson = settings.credentials() instanceof Credentials.NameAndPassword user
-                && !ClusterSecrets.USERS.contains(user.user());
-        return isPerson || isNode ? Optional.of(new RequestClient(cluster, settings.credentials())) : Optional.empty();
+        return person().isPresent() || isNode ? Optional.of(new RequestClient(cluster, credentials(), ticket.get())) : Optional.empty();
+    }
+
+    /** The name, if this is somebody with a name of their own. */
+    public Optional<String> person() {
+        return credentials() instanceof Credentials.NameAndPassword user && !ClusterSecrets.USERS.contains(user.user())
+                ? Optional.of(user.user())
+                : Optional.empty();
+    }
+
+    public Credentials credentials() {
+        return settings.credentials();
+    }
+
+    /** The same access, whose requests show what a code of the second factor was traded for. */
+    public ClusterAccess withTicket(Supplier<String> present) {
+        ticket = present;
+        return this;
     }
 
     /** The same access, for a caller who knows which voters are missing without asking them. */

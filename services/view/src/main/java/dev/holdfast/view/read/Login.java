@@ -6,6 +6,7 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.names.HostsFile;
 import dev.holdfast.cluster.security.Authority;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -31,14 +32,16 @@ final class Login {
     private Login() {}
 
     /**
-     * The user that the environment names; else the operator, if that password is here; else whoever a certificate here names.
+     * The user that the environment names; else the operator, if that password is here and the operator is not
+     * closed; else whoever a certificate here names.
      *
      * @throws Failure if nothing of that is there
      */
     static Credentials of(ClusterConfig config, ClusterFolder folder, Map<String, String> environment) {
         Optional<Credentials.Certificate> node = ofNode(config, folder, config.nodes());
         boolean hasPassword = environment.containsKey(USER) || environment.containsKey(PASSWORD_FILE)
-                || Files.exists(folder.secrets().passwordOf(ClusterSecrets.OPERATOR));
+                || Files.exists(folder.secrets().passwordOf(ClusterSecrets.OPERATOR))
+                        && !(mayAdminister(config, folder) && isOperatorClosed(folder, node));
         if (!hasPassword && mayAdminister(config, folder)) {
             return administrator(config, folder);
         }
@@ -48,6 +51,16 @@ final class Login {
         Credentials.NameAndPassword user = user(folder.secrets(), environment);
         // The node keeps its own list of authorities up to date.
         return node.map(own -> new Credentials.NameAndPassword(user.user(), user.passwordFile(), own.authority())).orElse(user);
+    }
+
+    /** By the list of this machine's node, else by that of the folder. */
+    private static boolean isOperatorClosed(ClusterFolder folder, Optional<Credentials.Certificate> node) {
+        Path authority = node.map(Credentials.Certificate::authority).orElse(folder.secrets().authority());
+        try {
+            return AccessList.read(AccessList.beside(authority)).factors().required();
+        } catch (IOException unreadable) {
+            throw Failure.badInput(unreadable.getMessage());
+        }
     }
 
     /** Of the one node that runs in this cluster folder, or of the only one there. Folders that 'init' left may be old copies. */
