@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OffsiteCopyIT {
 
     private static final String DATABASE = "patients";
-    private static final String FILES = "letters";
+    private static final String FILES = "files";
     private static final List<String> GUESTS = List.of(DATABASE, FILES);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -106,10 +106,7 @@ class OffsiteCopyIT {
     private void backUpTwoGuests(Path vaultFile) throws IOException {
         cluster = TestCluster.withDatabase(DATABASE, Duration.ofSeconds(3));
         cluster.holdfast(0, "backup", "target", "set", vaultFile.toString());
-        Path file = Files.writeString(
-                scratch.resolve("letters.yaml"),
-                "name: " + FILES + "\ncommand: [/bin/sleep, infinity]\nreplication:\n  interval: 3s\n");
-        cluster.holdfast(0, "guest", "add", file.toString());
+        cluster.holdfast(0, "guest", "add", "../infra/examples/web-server.yaml");
         GUESTS.forEach(guest -> cluster.holdfast(0, "guest", "set", guest, "backup.to=vault", "backup.prove=none"));
         cluster.await(
                 "each guest has a backup",

@@ -31,15 +31,24 @@ record CopyState(long atMillis, Kept manifest, List<Kept> files, Map<String, Lon
      * A file in the store.
      *
      * @param compared whether that version is known to have the file's content
+     * @param lost whether the target lost it while its repository was in trouble, and so perhaps not by thinning
      */
-    record Kept(RepositoryFile file, String version, long lockedUntilMillis, boolean compared) {
+    record Kept(RepositoryFile file, String version, long lockedUntilMillis, boolean compared, boolean lost) {
+
+        Kept(RepositoryFile file, String version, long lockedUntilMillis, boolean compared) {
+            this(file, version, lockedUntilMillis, compared, false);
+        }
 
         String id() {
             return file.path() + " " + version;
         }
 
         Kept lockedUntil(Instant until) {
-            return new Kept(file, version, until.toEpochMilli(), compared);
+            return new Kept(file, version, until.toEpochMilli(), compared, lost);
+        }
+
+        Kept asLost() {
+            return new Kept(file, version, lockedUntilMillis, compared, true);
         }
     }
 

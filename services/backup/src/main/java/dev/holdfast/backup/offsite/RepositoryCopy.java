@@ -79,9 +79,10 @@ final class RepositoryCopy {
             Set<String> listed = indexAndSnapshots(files);
             Set<String> present = indexAndSnapshots(RepositoryFile.at(settings.served(), name));
             if (fault.isEmpty() && present.containsAll(listed)) {
-                return acceptsLoss || keepsASnapshot(sent)
-                        ? new Result(sent, null)
-                        : held(sent, "has lost all its earlier backups at the target");
+                return loss(sent)
+                        .filter(_ -> !acceptsLoss)
+                        .map(why -> held(sent, why))
+                        .orElseGet(() -> new Result(sent, null));
             }
             if (fault.isPresent() && present.equals(listed)) {
                 return acceptsLoss ? new Result(sent, name + " " + fault.get()) : held(sent, fault.get());
@@ -93,6 +94,7 @@ final class RepositoryCopy {
 
     private Result held(List<Kept> sent, String why) {
         Map<String, Kept> all = new HashMap<>(before);
+        all.replaceAll((_, kept) -> kept.asLost());
         sent.forEach(kept -> all.put(kept.file().path(), kept));
         return new Result(
                 List.copyOf(all.values()),
@@ -110,6 +112,19 @@ final class RepositoryCopy {
                         || Content.of(settings.served().resolve(config.file().path()))
                                 .sha256()
                                 .equals(config.file().sha256()));
+    }
+
+    /** What a repository that is sound in itself has lost. */
+    private Optional<String> loss(List<Kept> sent) {
+        if (!keepsASnapshot(sent)) {
+            return Optional.of("has lost all its earlier backups at the target");
+        }
+        Set<String> present = sent.stream().map(kept -> kept.file().path()).collect(Collectors.toSet());
+        return before.values().stream()
+                        .anyMatch(kept ->
+                                kept.lost() && !present.contains(kept.file().path()))
+                ? Optional.of("still lacks files that the target has lost")
+                : Optional.empty();
     }
 
     private boolean keepsASnapshot(List<Kept> sent) {
@@ -164,6 +179,7 @@ final class RepositoryCopy {
         Kept kept = known.get(file.path());
         return kept != null
                 && kept.compared()
+                && !kept.lost()
                 && kept.file().size() == file.size()
                 && kept.file().arrivedMillis() == file.arrivedMillis();
     }

@@ -90,6 +90,23 @@ class FolderCopyTest {
     }
 
     @Test
+    void newBackupsDoNotMakeUpForLostOnesButPuttingThemBackDoes() throws Exception {
+        Path snapshot = target.first("db/snapshots/");
+        Path away = Files.move(snapshot, scratch.resolve("away"));
+        target.backUp("db");
+        target.copy(place, day(1));
+
+        assertThat(target.copy(place, day(2)).troubles())
+                .singleElement()
+                .asString()
+                .contains("db still lacks files");
+        assertThat(target.fetched(place, Instant.MAX)).containsAllEntriesOf(first);
+
+        Files.move(away, snapshot);
+        assertThat(target.copy(place, day(3)).troubles()).isEmpty();
+    }
+
+    @Test
     void aNewTargetThatRemembersNothingKeepsWhatItLacksUntilAPersonGivesItUp() throws Exception {
         FileTree.delete(target.state());
         FileTree.delete(target.vault.folder().resolve("db"));
