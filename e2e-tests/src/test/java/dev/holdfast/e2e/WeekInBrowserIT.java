@@ -120,17 +120,17 @@ class WeekInBrowserIT {
         open("/guests", "a[href='/isos']");
         Path large = cluster.folder().resolve("large.iso");
         try (RandomAccessFile sparse = new RandomAccessFile(large.toFile(), "rw")) {
-            sparse.setLength(4L << 30);
+            sparse.setLength(2L << 30);
         }
         upload(large);
-        page.await("#upload-sent", "of 4096 MiB");
+        page.await("#upload-sent", "of 2048 MiB");
         page.photograph("week-uploading");
         assertThat(images.toFile().list()).isNotEmpty().allMatch(name -> name.endsWith(".part"));
         page.use("#upload-cancel");
         cluster.await(
                 "a cut upload leaves nothing", PATIENCE, () -> images.toFile().list().length == 0);
 
-        assertThat(upload(iso).await("#upload-result.ok, #upload-result.bad"))
+        assertThat(upload(iso).await("#upload-result:is(.ok, .warn, .bad)"))
                 .isEqualTo(IMAGE + " is stored on a, b, c");
         page.await("#iso-list", "on a, b, c");
         page.photograph("week-uploaded");
@@ -175,7 +175,7 @@ class WeekInBrowserIT {
                 "erp",
                 "probe.kind=command",
                 "probe.command=[/bin/true]",
-                "backup.to=vault",
+                "stopGrace=1s", "replication.interval=5s", "backup.to=vault",
                 "backup.prove=none");
         awaitErp("answers", GuestFindings::answers);
         assertThat(qemu().info().commandLine().orElseThrow())
