@@ -30,7 +30,7 @@
         @if(frame.visitor().name().isEmpty())
           <div class="field">
             <label for="upload-who">Your name, for the log</label>
-            <input type="text" id="upload-who" value="${who}" required>
+            <input type="text" id="upload-who" name="who" value="${who}" required>
           </div>
         @endif
         <p class="acts buttons">

@@ -130,8 +130,7 @@ class WeekInBrowserIT {
         cluster.await(
                 "a cut upload leaves nothing", PATIENCE, () -> images.toFile().list().length == 0);
 
-        assertThat(upload(iso).await("#upload-result:is(.ok, .warn, .bad)"))
-                .isEqualTo(IMAGE + " is stored on a, b, c");
+        assertThat(upload(iso).await("#upload-result:is(.ok, .warn, .bad)")).isEqualTo(IMAGE + " is stored on a, b, c");
         page.await("#iso-list", "on a, b, c");
         page.photograph("week-uploaded");
         page.proveAccessible("week-isos");
@@ -175,7 +174,9 @@ class WeekInBrowserIT {
                 "erp",
                 "probe.kind=command",
                 "probe.command=[/bin/true]",
-                "stopGrace=1s", "replication.interval=5s", "backup.to=vault",
+                "stopGrace=1s",
+                "replication.interval=5s",
+                "backup.to=vault",
                 "backup.prove=none");
         awaitErp("answers", GuestFindings::answers);
         assertThat(qemu().info().commandLine().orElseThrow())

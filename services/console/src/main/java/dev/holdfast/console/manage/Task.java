@@ -4,7 +4,7 @@ import dev.holdfast.console.act.Button;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.console.http.Visitor;
-import dev.holdfast.core.decide.placement.IsoRules;
+import dev.holdfast.core.decide.plan.IsoRules;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;

@@ -1,7 +1,7 @@
 package dev.holdfast.console.page;
 
 import dev.holdfast.console.act.Button;
-import dev.holdfast.core.decide.placement.IsoRules;
+import dev.holdfast.core.decide.plan.IsoRules;
 import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.iso.KnownIso;

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 /** What people have a node do to a running guest. Such a command is answered when that node has reported. */
 public final class ActionRules {
 
-    static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
-    static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+    public static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
+    public static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     private ActionRules() {}
 

@@ -1,4 +1,4 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,9 @@
-package dev.holdfast.core.decide.placement;
+package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.placement.ActionRules;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
