@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
-/** Makes a node of this host a small machine: half a core, 1 GiB, and a disk for 100 writes and 5 MB a second. Needs cgroup v1. */
+/** Makes a node of this host a small machine: half a core, 1 GiB, and a slow disk. Needs cgroup v1. */
 final class SmallHost implements AutoCloseable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final List<String> CONTROLLERS = List.of("cpu", "cpuacct", "memory", "blkio");
+    /** With 100 the log itself takes them all, and each decision takes seconds. */
+    private static final int WRITES_PER_SECOND = Integer.getInteger("small.writes", 500);
+
     private static final int WRITES_FIELD = 4;
     private static final int SECTORS_FIELD = 6;
     private static final int SECTOR_BYTES = 512;
@@ -75,7 +78,7 @@ final class SmallHost implements AutoCloseable {
                 .attempt()
                 .output()
                 .strip();
-        write("blkio", "blkio.throttle.write_iops_device", device + " 100");
+        write("blkio", "blkio.throttle.write_iops_device", device + " " + WRITES_PER_SECOND);
         write("blkio", "blkio.throttle.write_bps_device", device + " 5000000");
         cluster.startNode(node);
         // The supervisor has started nothing yet, or what it has started is in the list.

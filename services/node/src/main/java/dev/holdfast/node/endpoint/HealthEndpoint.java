@@ -49,9 +49,10 @@ final class HealthEndpoint {
         }
         // Whether guests come to it in spite of its pool is the cluster's decision, not this node's.
         String storage = pool.newest() == null ? "" : "; " + PoolWatch.sentence(pool.newest());
+        String does = config.cluster().isGuestless(config.node()) ? "only votes" : "takes guests";
         return whyNoGuests
                 .map(why -> unavailable(who + " " + why))
-                .orElseGet(() -> HttpResponse.ok(who + " holds its lease and takes guests" + storage + "\n"));
+                .orElseGet(() -> HttpResponse.ok(who + " holds its lease and " + does + storage + "\n"));
     }
 
     private static HttpResponse<String> unavailable(String reason) {

@@ -55,7 +55,11 @@ public record MachineSpeed(double cores, Duration fsync) {
     }
 
     public boolean mayLead() {
-        return cores >= LEAST_CORES && fsync.compareTo(LONGEST_FSYNC) <= 0;
+        return cores >= LEAST_CORES && hasQuickDisk();
+    }
+
+    private boolean hasQuickDisk() {
+        return fsync.compareTo(LONGEST_FSYNC) <= 0;
     }
 
     /** The result for a person. */
@@ -63,12 +67,15 @@ public record MachineSpeed(double cores, Duration fsync) {
         return String.format(
                 Locale.ROOT,
                 "Node %s only votes, and %s: its processor does the work of %.1f cores (at least %.0f to lead), and an fsync takes "
-                        + "%.1f ms (at most %d).",
+                        + "%.1f ms (at most %d).%s",
                 node,
                 mayLead() ? "is fast enough to lead" : "is too slow to lead",
                 Math.floor(cores * 10) / 10,
                 LEAST_CORES,
                 fsync.toNanos() / 1e6,
-                LONGEST_FSYNC.toMillis());
+                LONGEST_FSYNC.toMillis(),
+                hasQuickDisk()
+                        ? ""
+                        : " Warning: every decision waits for this disk, also if the node does not lead. Give it an SSD.");
     }
 }

@@ -16,6 +16,7 @@ class MachineSpeedTest {
 
         assertThat(speed.mayLead()).isEqualTo(mayLead);
         assertThat(speed.says("c")).contains(mayLead ? "fast enough" : "too slow");
+        assertThat(speed.says("c").contains("Give it an SSD")).isEqualTo(fsyncMillis > 10);
     }
 
     @Test

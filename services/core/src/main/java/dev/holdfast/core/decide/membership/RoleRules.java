@@ -105,7 +105,7 @@ public final class RoleRules {
             end(
                     turn,
                     from,
-                    holder.name().equals(move.to()),
+                    holder.name().equals(move.to()) || layout.isSlow(from) && !layout.isSlow(holder),
                     Reason.of("decision-maker-moved", "the decision maker is on %s", holder.name()));
         } else if (left && (late || layout.isWell())) {
             boolean gained = !layout.isSlow(holder) && (layout.isSlow(from) || guests(holder) < guests(from));

@@ -165,6 +165,16 @@ class GuestlessVoterTest {
         assertThat(cluster.last(RoleEvent.RolesMoveEnded.class).moved()).isFalse();
     }
 
+    @Test
+    void aDecisionMakerThatLeavesASlowOneForAnotherServerThanPlannedIsNoMiss() {
+        Cluster cluster = withDbOnA(false);
+        RoleHolders.are(cluster, "a", "c");
+        cluster.beatsFor(Duration.ofSeconds(35));
+        RoleHolders.are(cluster, "a", "b");
+
+        assertThat(cluster.last(RoleEvent.RolesMoveEnded.class).moved()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theRolesSeekItOnlyIfItIsFast(boolean mayLead) {
