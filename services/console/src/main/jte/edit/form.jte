@@ -26,8 +26,10 @@
       @endfor
     </div>
   @endif
-  <form class="stack" id="task" method="post" action="/edit" autocomplete="off">
+  <form class="stack" id="task" method="post" action="/task" autocomplete="off">
     <input type="hidden" name="token" value="${frame.visitor().token()}">
+    <input type="hidden" name="do" value="edit">
+    <input type="hidden" name="keys" value="all">
     <input type="hidden" name="id" value="${id}">
     <input type="hidden" name="guest" value="${guest}">
     <div class="edit-fields">

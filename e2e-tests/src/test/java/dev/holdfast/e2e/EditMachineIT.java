@@ -65,7 +65,7 @@ class EditMachineIT {
 
     private void aRefusedFormKeepsWhatWasTyped() throws Exception {
         page.tab().open(console.url(PAGE));
-        page.use("#manage a[href^='/edit']");
+        page.use("#manage a[href*='do=edit']");
         page.await("#task");
         assertThat(value("machine.memory")).isEqualTo("64MiB");
         assertThat(value("environment")).isEqualTo("LICENCE=(masked)");
@@ -123,7 +123,7 @@ class EditMachineIT {
     }
 
     private void memoryWaitsAndOtherChangesStay() throws Exception {
-        page.tab().open(console.url("/edit?guest=ward"));
+        page.tab().open(console.url("/task?do=edit&keys=all&guest=ward"));
         cluster.holdfast(0, "guest", "set", "ward", "priority=5", "machine.memory=96MiB");
         page.await("#task");
         save("machine.memory", "128MiB", "environment", "LICENCE=(masked)\\nKEY=s3cret-key");

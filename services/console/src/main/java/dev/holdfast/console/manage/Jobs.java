@@ -130,11 +130,13 @@ public final class Jobs {
                 return new AnswerPage("In progress", "", shown, true, "");
             }
             String again = Link.to(
-                    form.path(),
+                    "/task",
                     "do",
                     task.word(),
                     "guest",
                     form.parameter("guest").orElse(""),
+                    "keys",
+                    form.parameter("keys").orElse(""),
                     "image",
                     form.parameter("image").orElse(""),
                     "id",

@@ -192,7 +192,7 @@ public enum Task {
                 .map(task -> new Button(
                         task.label,
                         task == EDIT
-                                ? Link.to(EditController.PATH, "guest", guest.name())
+                                ? EditForm.link(guest.name())
                                 : Link.to("/task", "do", task.word(), "guest", guest == null ? "" : guest.name()),
                         task.hurts()))
                 .toList();

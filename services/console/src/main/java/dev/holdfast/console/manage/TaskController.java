@@ -45,6 +45,7 @@ final class TaskController {
     private final Readings readings;
     private final Acts acts;
     private final Jobs jobs;
+    private final EditForm edit;
     private final Recent<String, Instant> issued = new Recent<>(OPEN_FORMS);
 
     TaskController(ClusterConfig cluster, Readings readings, Acts acts, Jobs jobs) {
@@ -52,10 +53,14 @@ final class TaskController {
         this.readings = readings;
         this.acts = acts;
         this.jobs = jobs;
+        this.edit = new EditForm(cluster, readings, acts, jobs);
     }
 
     @Get("/task")
     HttpResponse<String> ask(@RequestAttribute Request request) {
+        if (EditForm.isMeant(request)) {
+            return edit.ask(request);
+        }
         return form(
                 request,
                 jobs.find(request).map(earlier -> earlier.form.parameters()).orElse(Map.of()),
@@ -64,6 +69,9 @@ final class TaskController {
 
     @Post("/task")
     HttpResponse<String> send(@RequestAttribute Request request) {
+        if (EditForm.isMeant(request)) {
+            return edit.send(request);
+        }
         String id = request.parameter("id").orElse("");
         if (jobs.find(request).isEmpty()) {
             Optional<String> problem = formOf(request).fields().stream()

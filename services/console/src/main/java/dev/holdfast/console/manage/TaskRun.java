@@ -50,7 +50,7 @@ record TaskRun(OperationContext context, Request form) {
                 said(new MachineDrives(context, guest).addDisk(value("file"), NewMachine.bytes("size", value("size"))));
             case POWER_BUTTON -> ask(new OperatorCommand.RequestAction(guest, GuestAction.POWER_BUTTON, null));
             case RESET -> ask(new OperatorCommand.RequestAction(guest, GuestAction.RESET, null));
-            case EDIT -> form.path().equals(EditController.PATH) ? EditController.save(context, form) : edit(guest);
+            case EDIT -> EditForm.isMeant(form) ? EditForm.save(context, form) : edit(guest);
             case REMOVE -> said(context.operator().remove(guest, false));
             case RESTORE -> restore(guest);
             case COPY_ISO -> new IsoTransfers(context).copy(value("image"));

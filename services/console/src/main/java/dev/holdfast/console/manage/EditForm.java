@@ -15,27 +15,14 @@ import dev.holdfast.console.page.Frame;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.GuestDeclaration;
-import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
-import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
-import io.micronaut.http.annotation.Controller;
-import io.micronaut.http.annotation.Get;
-import io.micronaut.http.annotation.Post;
-import io.micronaut.http.annotation.RequestAttribute;
-import io.micronaut.scheduling.TaskExecutors;
-import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The form with all settings of a guest. It needs no expiry, because it carries what the person saw. */
-@Controller(produces = MediaType.ALL, consumes = MediaType.ALL)
-@Requires(bean = Jobs.class)
-@ExecuteOn(TaskExecutors.BLOCKING)
-final class EditController {
-
-    static final String PATH = "/edit";
+final class EditForm {
 
     private static final int BAD_FORM = 400;
     private static final int CONFLICT = 409;
@@ -45,24 +32,31 @@ final class EditController {
     private final Acts acts;
     private final Jobs jobs;
 
-    EditController(ClusterConfig cluster, Readings readings, Acts acts, Jobs jobs) {
+    EditForm(ClusterConfig cluster, Readings readings, Acts acts, Jobs jobs) {
         this.cluster = cluster.name();
         this.readings = readings;
         this.acts = acts;
         this.jobs = jobs;
     }
 
+    /** Without {@code keys}, the task takes one key and one value. */
+    static boolean isMeant(Request request) {
+        return Task.of(request) == Task.EDIT && request.parameter("keys").isPresent();
+    }
+
+    static String link(String guest) {
+        return Link.to("/task", "do", Task.EDIT.word(), "keys", "all", "guest", guest);
+    }
+
     /** With the id of a form that the cluster has refused, it holds what was typed there. */
-    @Get(PATH)
-    HttpResponse<String> ask(@RequestAttribute Request request) {
+    HttpResponse<String> ask(Request request) {
         GuestState guest = guest(request);
         Map<String, String> sent =
                 jobs.find(request).map(earlier -> earlier.form.parameters()).orElse(Map.of());
         return page(request, guest, new FilledForm(guest.spec(), sent), sent.getOrDefault("why", ""), "");
     }
 
-    @Post(PATH)
-    HttpResponse<String> send(@RequestAttribute Request request) {
+    HttpResponse<String> send(Request request) {
         if (jobs.find(request).isEmpty()) {
             GuestState guest = guest(request);
             FilledForm form = new FilledForm(guest.spec(), request.parameters());
