@@ -189,7 +189,7 @@ class WeekInBrowserIT {
     }
 
     private void giveItMemoryAndAMirror() throws Exception {
-        open(GUEST, "#manage a[href^='/edit']");
+        open(GUEST, "#manage a[href*='do=edit']");
         page.fill("[name='machine.memory']", "96MiB");
         page.tab().evaluate("document.forms.task.elements['replication.mode'].value = 'synchronous'");
         assertThat(send("edit")).contains("machine.memory", "next start");
