@@ -1,6 +1,5 @@
 package dev.holdfast.spec;
 
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.schemas.FieldProperties;
 import java.util.ArrayList;
@@ -31,9 +30,15 @@ public final class SpecDifference {
         difference.compare("", GuestSpecText.fields(before), GuestSpecText.fields(after));
         List<String> all = difference.found;
         return Stream.concat(
-                        all.stream().limit(MOST).map(line -> StoredText.of(line, LONGEST)),
+                        all.stream().limit(MOST).map(SpecDifference::shortened),
                         Stream.of((all.size() - MOST) + " more").filter(_ -> all.size() > MOST))
                 .toList();
+    }
+
+    private static String shortened(String line) {
+        return line.codePointCount(0, line.length()) <= LONGEST
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, LONGEST)) + "...";
     }
 
     /** @param path with the numbers of entries, as {@code machine.disks.0.size} */
