@@ -45,7 +45,7 @@ public record Fact(String name, String value) {
                         "copied",
                         "every " + DurationText.of(copies.interval())
                                 + (copies.hook() == null ? "" : ", with a freeze hook")),
-                new Fact("mirror", copies.isSynchronous() ? "a second node has each write" : ""),
+                new Fact("mirror", copies.isSynchronous() ? "wanted; see Copies" : ""),
                 new Fact("backup", backup(spec.backup())),
                 new Fact("may lose", limit(spec.lossLimit())),
                 new Fact(
