@@ -26,7 +26,7 @@ class KvmIT {
     private static final String ON_HOST = """
             shared=$0 node=$1 address=$2; shift 2
             ip link add br0 up type bridge forward_delay 0
-            ip link set eth0 master br0 up
+            for card in /sys/class/net/eth*; do ip link set "${card##*/}" master br0 up; done
             ip address add "$address/24" dev br0
             truncate -s 3G /var/tmp/pool
             zpool create -O mountpoint=none tank /var/tmp/pool
@@ -46,7 +46,7 @@ class KvmIT {
     void aMachineForWindowsWithTpmAndSecureBoot() throws Exception {
         try (TwoNodes nodes = new TwoNodes("kvm-windows", Duration.ofMinutes(20))) {
             nodes.addImage("--signed");
-            assertThat(thereAndBack(nodes, "memory: 384MiB, os: windows, firmware: uefi, tpm: true, secureBoot: true"))
+            assertThat(thereAndBack(nodes, "memory: 320MiB, os: windows, firmware: uefi, tpm: true, secureBoot: true"))
                     .contains("TPM", "Secure Boot");
             assertThat(nodes.shared().resolve("processes-b")).content().contains("hv-time=on");
         }
@@ -81,20 +81,17 @@ class KvmIT {
         }
     }
 
-    /** The emulator of a is the hub, and forwards that port to the machine wherever it runs. */
+    /** A second card of a takes that port to its bridge, and so to the machine wherever it runs. */
     private static void startHosts(TwoNodes nodes, int port) throws IOException, InterruptedException {
         String cable = "stream,id=cable,addr.type=inet,addr.host=127.0.0.1,addr.port=" + TwoNodes.freePort();
-        start(nodes, "a", "max", """
-                -netdev user,id=user,restrict=on,hostfwd=tcp:127.0.0.1:%d-10.0.2.15:80 -netdev %s,server=on
-                -netdev hubport,id=toUser,hubid=0,netdev=user -netdev hubport,id=toCable,hubid=0,netdev=cable
-                -netdev hubport,id=card,hubid=0
-                -device virtio-net-pci,netdev=card,mac=52:54:00:00:00:0a,romfile=""".formatted(port, cable));
+        String user = "user,id=user,restrict=on,hostfwd=tcp:127.0.0.1:" + port + "-10.0.2.15:80";
+        start(nodes, "a", "max", card(cable + ",server=on", "cable", "0a") + " " + card(user, "user", "0c"));
         nodes.await("the first host", () -> Files.exists(nodes.shared().resolve("processes-a")));
-        start(
-                nodes,
-                "b",
-                OLDER_PROCESSOR,
-                "-netdev " + cable + " -device virtio-net-pci,netdev=cable,mac=52:54:00:00:00:0b,romfile=");
+        start(nodes, "b", OLDER_PROCESSOR, card(cable, "cable", "0b"));
+    }
+
+    private static String card(String backend, String id, String macEnd) {
+        return "-netdev %s -device virtio-net-pci,netdev=%s,mac=52:54:00:00:00:%s,romfile=".formatted(backend, id, macEnd);
     }
 
     private static void start(TwoNodes nodes, String node, String cpu, String network) throws IOException {

@@ -62,9 +62,14 @@ final class NodeOnFolderLog {
         long began = System.nanoTime();
         GuardedServices.Log log = new GuardedServices.Log(
                 records::state, records.producer(), () -> Duration.ofNanos(System.nanoTime() - began));
-        PeerTls tls = new PeerTls(new NodeSecrets(shared.resolve("secrets-" + node)).of(ServiceName.REPLICATION));
+        Optional<PeerTls> tls = Optional.of(shared.resolve("secrets-" + node))
+                .filter(Files::exists)
+                .map(secrets -> new PeerTls(new NodeSecrets(secrets).of(ServiceName.REPLICATION)));
         Duration limit = GuardedServices.PATIENCE;
-        Function<String, Route> routes = other -> new TlsRoute(new TcpRoute(addresses.get(other)), tls, other, limit);
+        Function<String, Route> routes = other -> {
+            Route plain = new TcpRoute(addresses.get(other));
+            return tls.isPresent() ? new TlsRoute(plain, tls.get(), other, limit) : plain;
+        };
         RoutedSender sender = new RoutedSender(
                 node,
                 GuardedServices.LIFE,
@@ -76,7 +81,7 @@ final class NodeOnFolderLog {
                 Bandwidth.UNLIMITED,
                 _ -> Optional.of(GuardedServices.LIFE));
         Admission admission =
-                new Admission(Optional.of(tls), () -> records.state().epochs());
+                new Admission(tls, () -> records.state().epochs());
 
         records.read();
         try (GuardedServices services = new GuardedServices(
@@ -92,7 +97,7 @@ final class NodeOnFolderLog {
                         services.give(order);
                     }
                 }
-                Thread.sleep(50);
+                Thread.sleep(100);
             }
         }
         System.exit(0);

@@ -41,8 +41,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Nodes a and b without Kafka. Each is a process with guard, recovery and replication, and they reach each other by TLS. The decisions
- * are the product's own, on a {@link FolderLog}. All three voters beat only at the beginning, so no lease runs out on a slow host.
+ * Nodes a and b without Kafka. Each is a process with guard, recovery and replication. The decisions are the product's own, on a
+ * {@link FolderLog}. All three voters beat only at the beginning, so no lease runs out on a slow host.
  */
 final class TwoNodes implements AutoCloseable {
     static final String GUEST = "vm";
@@ -62,10 +62,6 @@ final class TwoNodes implements AutoCloseable {
         FileTree.discard(shared);
         this.log = new FolderLog(shared.resolve("log"));
         Files.createDirectory(volume());
-        TestSecrets secrets = TestSecrets.create(shared);
-        for (String node : List.of("a", "b")) {
-            Files.move(secrets.machine(node).folder(), shared.resolve("secrets-" + node));
-        }
         log.append(
                 TopicCatalogue.CLUSTER_SETTINGS,
                 "cluster",
@@ -159,11 +155,15 @@ final class TwoNodes implements AutoCloseable {
     }
 
     /**
-     * Starts both on this host, each on one processor.
+     * Starts both on this host, each on one processor, and with TLS between them.
      *
      * @param dataset for their volumes; none for directories
      */
     void startHere(Path folder, String... dataset) throws IOException {
+        TestSecrets secrets = TestSecrets.create(shared);
+        for (String node : List.of("a", "b")) {
+            Files.move(secrets.machine(node).folder(), shared.resolve("secrets-" + node));
+        }
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         List<String> addresses = List.of("127.0.0.1:" + freePort(), "127.0.0.1:" + freePort());
         for (String node : List.of("a", "b")) {

@@ -27,7 +27,7 @@ public final class Pools implements AutoCloseable {
     public static final Zfs COMMANDS = new ZfsCommand(Duration.ofSeconds(60));
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static final long DEFAULT_SIZE = 256L * 1024 * 1024;
+    private static final long DEFAULT_SIZE = Long.getLong("holdfast.zfs.mib", 256) << 20;
 
     private final Path folder;
     private final Map<String, String> pools = new HashMap<>();

@@ -2,8 +2,11 @@ package dev.holdfast.storage.zfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.util.Optional;
 import java.util.Random;
@@ -26,6 +29,8 @@ class RecordSizeTest extends OwnerAndTarget {
     @Test
     void anIncrementIsAnEighthOfThatWithTheUsualRecords() throws IOException {
         long usual = increment("usual.raw");
+        destroyPools();
+        anOwnerAndATarget();
         RecordSize.fitToDisks(Pools.COMMANDS, pools.dataset("a", "live"));
         long fitted = increment("fitted.raw");
 
@@ -50,8 +55,9 @@ class RecordSizeTest extends OwnerAndTarget {
         try (RandomAccessFile disk =
                 new RandomAccessFile(owner.live().resolve(file).toFile(), "rw")) {
             disk.setLength((long) WRITES * APART);
+            byte[] record = bytes(APART);
             for (int i = 0; i < WRITES; i++) {
-                disk.write(bytes(APART));
+                disk.write(record);
             }
             disk.getFD().sync();
             before = owner.snapshot(1, ++snapshots);
@@ -61,7 +67,23 @@ class RecordSizeTest extends OwnerAndTarget {
             }
             disk.getFD().sync();
         }
-        return stream(Optional.of(before), owner.snapshot(1, ++snapshots)).length;
+        StoredSnapshot after = owner.snapshot(1, ++snapshots);
+        // With 10,000 writes it does not fit into the heap.
+        long[] bytes = {0};
+        try (Increment increment = owner.driver.increment(Store.GUEST, Optional.of(before.id()), after.id())) {
+            increment.writeTo(new OutputStream() {
+                @Override
+                public void write(int single) {
+                    bytes[0]++;
+                }
+
+                @Override
+                public void write(byte[] piece, int offset, int length) {
+                    bytes[0] += length;
+                }
+            });
+        }
+        return bytes[0];
     }
 
     private byte[] bytes(int count) {
