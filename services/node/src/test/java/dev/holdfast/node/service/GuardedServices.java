@@ -67,7 +67,9 @@ import org.apache.kafka.common.TopicPartition;
 /** Recovery and replication of one node, with a real guard and real storage. Orders reach them through Kafka's in-memory consumer. */
 final class GuardedServices implements AutoCloseable {
     static final Incarnation LIFE = new Incarnation(1, 1);
-    static final Duration PATIENCE = Duration.ofSeconds(50);
+    /** On an emulated host, a Java may need minutes to start. */
+    static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("holdfast.patience", 50));
+
     static final Codecs CODECS = Codecs.derivingIds();
     static final RecordDecoder DECODER = new RecordDecoder(CODECS);
     static final RecordEncoder ENCODER =

@@ -102,7 +102,7 @@ class KvmIT {
         command.addAll(List.of(
                 "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
         // Checking classes takes minutes there.
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Dholdfast.patience=600"));
         nodes.start(
                 node,
                 command,

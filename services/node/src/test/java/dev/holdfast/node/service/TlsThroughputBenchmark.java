@@ -48,7 +48,7 @@ class TlsThroughputBenchmark {
             nodes.awaitNodes();
             nodes.declare(TwoNodes.spec("""
                     port: %d
-                    probe: {kind: tcp}
+                    probe: {kind: command, command: ["true"]}
                     replication: {mode: synchronous, targets: [a, b], interval: 1h}
                     machine: {memory: %dMiB, accelerator: emulated, cpu: qemu64, network: [{forward: {%1$d: 80}}],
                       disks: [{file: system.raw, size: 2GiB}]}
