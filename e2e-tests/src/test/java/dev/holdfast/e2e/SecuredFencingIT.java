@@ -49,6 +49,7 @@ class SecuredFencingIT {
             Instant day = nextRetest();
             cluster.processes().stopNode(victim, LONG);
             ShiftedClock.start(cluster, victim, Duration.between(Instant.now(), day));
+            cluster.awaitLive(victim);
             cluster.await(
                     "the level has passed another test",
                     LONG,

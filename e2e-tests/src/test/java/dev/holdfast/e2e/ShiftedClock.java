@@ -45,6 +45,8 @@ final class ShiftedClock {
                         "node",
                         "start",
                         node,
+                        // Waiting reads the log as the administrator, whose certificate may not be valid by that clock.
+                        "--no-wait",
                         "--data",
                         data.toString()));
     }
