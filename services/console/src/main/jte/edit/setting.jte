@@ -25,7 +25,7 @@
         @if(!isNew)
           <label class="edit-remove">
             <input type="checkbox" name="${setting.removalName(number)}" checked="${form.removes(setting, number)}">
-            Remove it at the next start. No file is deleted.
+            Remove it at the next start. No file is deleted. Later ones may get other names inside the machine.
           </label>
         @endif
       </details>

@@ -61,7 +61,7 @@ record CopyState(long atMillis, Kept manifest, List<Kept> files, Map<String, Lon
         }
     }
 
-    /** For a target that remembers nothing: a new and empty one must not take the store for unused. */
+    /** For a target that remembers nothing: a new and empty one must not take the store for unused, nor a file for thinned. */
     static CopyState of(Optional<Manifest> newest, Map<String, List<CopyStore.Stored>> listed) {
         if (newest.isEmpty()) {
             return new CopyState(0, null, List.of(), Map.of());
@@ -71,7 +71,7 @@ record CopyState(long atMillis, Kept manifest, List<Kept> files, Map<String, Lon
                 .flatMap(file -> listed.getOrDefault(file.path(), List.of()).stream()
                         .filter(stored -> !stored.isMarker() && stored.size() == file.size())
                         .limit(1)
-                        .map(stored -> new Kept(file, stored.version(), 0, false)))
+                        .map(stored -> new Kept(file, stored.version(), 0, false).asLost()))
                 .toList();
         Kept manifest = new Kept(new RepositoryFile(own.path(), own.size(), 0, null), own.version(), 0, false);
         return new CopyState(own.at().toEpochMilli(), manifest, files, Map.of());

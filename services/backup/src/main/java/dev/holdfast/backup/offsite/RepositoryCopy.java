@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,12 +120,25 @@ final class RepositoryCopy {
         if (!keepsASnapshot(sent)) {
             return Optional.of("has lost all its earlier backups at the target");
         }
+        if (newestSnapshot(sent) < newestSnapshot(before.values())) {
+            return Optional.of("has lost its newest backups at the target");
+        }
         Set<String> present = sent.stream().map(kept -> kept.file().path()).collect(Collectors.toSet());
         return before.values().stream()
                         .anyMatch(kept ->
                                 kept.lost() && !present.contains(kept.file().path()))
                 ? Optional.of("still lacks files that the target has lost")
                 : Optional.empty();
+    }
+
+    /** When it arrived. Thinning always keeps that one. */
+    private static long newestSnapshot(Collection<Kept> files) {
+        return files.stream()
+                .map(Kept::file)
+                .filter(file -> file.kind().equals("snapshots"))
+                .mapToLong(RepositoryFile::arrivedMillis)
+                .max()
+                .orElse(0);
     }
 
     private boolean keepsASnapshot(List<Kept> sent) {

@@ -146,6 +146,7 @@ class BucketCopyTest {
         CopiedTarget target = new CopiedTarget(scratch);
         String thinned = target.backUp("db");
         target.copy(place);
+        target.backUp("db");
         target.forget("db", thinned);
         Instant now = Instant.now();
         assertThat(target.copy(place, now).removed()).isZero();

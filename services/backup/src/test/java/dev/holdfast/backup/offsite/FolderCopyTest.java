@@ -47,6 +47,7 @@ class FolderCopyTest {
     void whatWasThinnedStaysForAsLongAsCopiesAreKept() throws Exception {
         String thinned = target.backUp("db");
         target.copy(place, day(1));
+        target.backUp("db");
         target.forget("db", thinned);
 
         assertThat(target.copy(place, day(2)).troubles()).isEmpty();
@@ -87,6 +88,19 @@ class FolderCopyTest {
         assertThat(target.fetched(place, Instant.MAX))
                 .containsAllEntriesOf(first)
                 .containsKey("web/snapshots/" + newer);
+    }
+
+    @Test
+    void aTargetThatWentBackIsNoticedAlsoAfterItHasLostItsMemory() throws Exception {
+        String newest = target.backUp("db");
+        target.copy(place, day(1));
+        target.forget("db", newest);
+        assertThat(target.copy(place, day(2)).troubles()).singleElement().asString().contains("lost its newest backups");
+
+        target.backUp("db");
+        target.copy(place, day(3));
+        FileTree.delete(target.state());
+        assertThat(target.copy(place, day(4)).troubles()).singleElement().asString().contains("db still lacks files");
     }
 
     @Test

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "run",
         description = {
             "Copy new backups off site, and extend the locks of those in use.",
-            "What thinning removed leaves the copy when its lock has ended. What the target lost in another way stays in the copy, "
+            "What thinning removed leaves the copy when its lock has ended. What a damaged target has lost stays in the copy, "
                     + "and the exit code is 1. The nodes learn the result at their next backup. Run it from a timer.",
         },
         footer = "  ./holdfast backup copy run /srv/holdfast-backup")

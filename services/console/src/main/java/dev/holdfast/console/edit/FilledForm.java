@@ -1,6 +1,7 @@
 package dev.holdfast.console.edit;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.operations.guest.FixedHardware;
 import dev.holdfast.operations.guest.SpecEdit;
 import dev.holdfast.spec.GuestSpecReading;
 import dev.holdfast.spec.binding.RecordYaml;
@@ -26,6 +27,7 @@ public final class FilledForm {
 
     private static final String BACKUP = "backup";
 
+    private final GuestSpec present;
     private final Map<String, String> sent;
     private final List<Setting> settings;
     private final Set<String> edited = new HashSet<>();
@@ -37,6 +39,7 @@ public final class FilledForm {
 
     /** @param sent empty for a form that is only opened */
     public FilledForm(GuestSpec present, Map<String, String> sent) {
+        this.present = present;
         this.sent = sent;
         this.settings = GuestSettings.of(present);
         settings.stream().filter(setting -> setting.isEditedIn(sent)).forEach(this::take);
@@ -120,6 +123,10 @@ public final class FilledForm {
             if (sent.containsKey(list.removalName(number))) {
                 typed.put(list.removalName(number), "");
             } else if (!entry.isEmpty() || number < list.entries().size() - 1) {
+                if (list.key().equals("machine.network") && entries.size() < number && number < list.entries().size() - 1) {
+                    // A card's default address follows from its place, and this one moves up.
+                    entry.putIfAbsent("mac", FixedHardware.defaultMac(present, number));
+                }
                 entryNames.put(list.key() + "[" + entries.size() + "]", name);
                 entries.add(entry);
             }

@@ -9,6 +9,7 @@ import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.host.network.Duplex;
+import dev.holdfast.messaging.security.Role;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.terminal.Viewer;
 import dev.holdfast.view.Failure;
@@ -107,6 +108,7 @@ final class ViewerSocket {
         }
         BooleanSupplier goesOn = () -> session.isOpen()
                 && !request.visitor().hasLeft()
+                && request.visitor().role() != Role.LOOK
                 && runner(guest).orElse(runner).equals(runner);
         Thread.ofVirtual().name("viewer-keys").start(() -> type(session, keys, machine, goesOn));
         try (machine) {

@@ -2,13 +2,16 @@ package dev.holdfast.console.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.console.http.Templates;
 import dev.holdfast.console.page.Frame;
 import dev.holdfast.console.page.SampleReadings;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.messaging.security.Role;
+import dev.holdfast.operations.guest.FixedHardware;
 import dev.holdfast.operations.guest.SpecEdit;
 import dev.holdfast.operations.guest.SpecText;
 import dev.holdfast.spec.GuestKey;
@@ -212,5 +215,14 @@ class FilledFormTest {
                 .containsOnlyKeys("replication.onHookFailure");
         assertThat(new FilledForm(spec(MACHINE), sent(MACHINE, "machine.memory", "1MiB")).errors())
                 .containsOnlyKeys("machine.memory");
+    }
+
+    @Test
+    void aCardThatMovesUpKeepsItsHardwareAddress() {
+        String twoCards = MACHINE + "    - bridge: br1\n";
+
+        assertThat(saved(twoCards, sent(twoCards, "remove.machine.network.0", "on")).machine().network())
+                .extracting(MachineNetwork::bridge, MachineNetwork::mac)
+                .containsExactly(tuple("br1", FixedHardware.defaultMac(spec(twoCards), 1)));
     }
 }

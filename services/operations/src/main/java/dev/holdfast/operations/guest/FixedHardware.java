@@ -8,6 +8,7 @@ import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.operations.OperationContext;
+import dev.holdfast.qemu.command.MachineProgram;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -69,6 +70,11 @@ public final class FixedHardware {
                 GuestSpec::machine,
                 machine.with(MachineSpec::vhost, either(machine.vhost(), old == null ? usual : old.vhost()))
                         .with(MachineSpec::ioThread, either(machine.ioThread(), old == null ? usual : old.ioThread())));
+    }
+
+    /** The hardware address of that card, if the specification names none. */
+    public static String defaultMac(GuestSpec spec, int card) {
+        return MachineProgram.defaultMac(spec.storageName(), card);
     }
 
     /** A copy that runs beside its original is another machine. Its disks keep their numbers: it mounts by them. */

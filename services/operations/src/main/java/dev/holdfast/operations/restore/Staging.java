@@ -7,14 +7,18 @@ import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The place on a node where a guest's start finds restored data. A start takes only what is whole. One command at a time has it. */
 final class Staging implements AutoCloseable {
+
+    /** A console runs several restores in one process. Closing a second channel of a file would release the first one's lock. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final TargetNode node;
     private final String guest;
@@ -36,20 +40,25 @@ final class Staging implements AutoCloseable {
         this.replacement = new Replacement(node.volumes(), node.dataset(), guest);
         this.noteFile = noteFile(node, guest);
         Files.createDirectories(noteFile.getParent());
-        this.lock = FileChannel.open(
-                noteFile.resolveSibling(guest + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (!takes(lock)) {
-            lock.close();
-            throw Failure.failed("another restore or import of " + guest + " is under way");
-        }
+        this.lock = lock();
     }
 
-    /** A console runs several restores in one process. */
-    private static boolean takes(FileChannel lock) throws IOException {
+    private FileChannel lock() throws IOException {
+        Failure underWay = Failure.failed("another restore or import of " + guest + " is under way");
+        if (!HELD.add(noteFile)) {
+            throw underWay;
+        }
         try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException heldHere) {
-            return false;
+            FileChannel file = FileChannel.open(
+                    noteFile.resolveSibling(guest + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (file.tryLock() == null) {
+                file.close();
+                throw underWay;
+            }
+            return file;
+        } catch (IOException | RuntimeException failed) {
+            HELD.remove(noteFile);
+            throw failed;
         }
     }
 
@@ -125,6 +134,10 @@ final class Staging implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        try {
+            lock.close();
+        } finally {
+            HELD.remove(noteFile);
+        }
     }
 }

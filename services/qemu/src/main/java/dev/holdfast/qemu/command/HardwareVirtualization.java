@@ -6,6 +6,8 @@ import dev.holdfast.host.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,17 @@ public final class HardwareVirtualization {
         if (!opened.succeeded()) {
             throw new Lack("does not let the machine open /dev/kvm",
                     "accelerator: /dev/kvm cannot be opened by the account that the machine runs as: add it to the group kvm");
+        }
+    }
+
+    /** Whether a machine's user can open it: that user has only the group of KVM's device. Without it, QEMU carries the packets. */
+    static boolean hasVhost() {
+        try {
+            PosixFileAttributes vhost = Files.readAttributes(Path.of("/dev/vhost-net"), PosixFileAttributes.class);
+            return vhost.permissions().contains(PosixFilePermission.GROUP_WRITE)
+                    && vhost.group().equals(Files.readAttributes(Path.of("/dev/kvm"), PosixFileAttributes.class).group());
+        } catch (IOException missing) {
+            return false;
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,9 +37,6 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     /** Slots of network cards: Linux names them by these, whatever else is added to the machine. */
     static final int FIRST_CARD_SLOT = 0x12;
 
-    /** On a node without it, QEMU carries the packets. The machine sees no difference. */
-    static final Path VHOST = Path.of("/dev/vhost-net");
-
     static final Path ANY_VOLUME = Path.of("/volume");
 
     /**
@@ -59,7 +55,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
 
     List<String> arguments() {
         List<String> all = new ArrayList<>(alike());
-        if (hasVhost() && Files.exists(VHOST)) {
+        if (hasVhost() && HardwareVirtualization.hasVhost()) {
             all.replaceAll(argument -> argument.startsWith("tap,id=net") ? argument + ",vhost=on" : argument);
         }
         if (hasIoThread()) {

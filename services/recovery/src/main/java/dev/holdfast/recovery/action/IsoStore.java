@@ -72,12 +72,9 @@ public final class IsoStore {
     }
 
     void store(String name, long bytes, InputStream content) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            // Machines have accounts of their own. A folder that they could also list would be closed at their start.
-            Files.setPosixFilePermissions(
-                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwx--x--x"));
-            Durable.sync(folder.getParent());
-        }
+        // Machines have accounts of their own. A folder that they could also list would be closed at their start.
+        Files.setPosixFilePermissions(Files.createDirectories(folder), PosixFilePermissions.fromString("rwx--x--x"));
+        Durable.sync(folder.getParent());
         Path draft = Files.createTempFile(folder, draftPrefix, ".part");
         try {
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
