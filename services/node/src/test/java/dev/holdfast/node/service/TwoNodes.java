@@ -120,9 +120,8 @@ final class TwoNodes implements AutoCloseable {
     }
 
     /** Puts the small machine of {@code infra/ci/vm-image} there, as system.raw. */
-    void addImage(String... flavour) throws IOException {
-        Command.Result made = Command.of(Stream.concat(Stream.of("../../infra/ci/vm-image"), Stream.of(flavour))
-                        .toList())
+    void addImage() throws IOException {
+        Command.Result made = Command.of("../../infra/ci/vm-image")
                 .unlimited()
                 .run();
         assertThat(made.succeeded()).as("infra/ci/vm-image").isTrue();
