@@ -95,12 +95,18 @@ class FolderCopyTest {
         String newest = target.backUp("db");
         target.copy(place, day(1));
         target.forget("db", newest);
-        assertThat(target.copy(place, day(2)).troubles()).singleElement().asString().contains("lost its newest backups");
+        assertThat(target.copy(place, day(2)).troubles())
+                .singleElement()
+                .asString()
+                .contains("lost its newest backups");
 
         target.backUp("db");
         target.copy(place, day(3));
         FileTree.delete(target.state());
-        assertThat(target.copy(place, day(4)).troubles()).singleElement().asString().contains("db still lacks files");
+        assertThat(target.copy(place, day(4)).troubles())
+                .singleElement()
+                .asString()
+                .contains("db still lacks files");
     }
 
     @Test

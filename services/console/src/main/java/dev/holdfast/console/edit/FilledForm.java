@@ -123,7 +123,9 @@ public final class FilledForm {
             if (sent.containsKey(list.removalName(number))) {
                 typed.put(list.removalName(number), "");
             } else if (!entry.isEmpty() || number < list.entries().size() - 1) {
-                if (list.key().equals("machine.network") && entries.size() < number && number < list.entries().size() - 1) {
+                if (list.key().equals("machine.network")
+                        && entries.size() < number
+                        && number < list.entries().size() - 1) {
                     // A card's default address follows from its place, and this one moves up.
                     entry.putIfAbsent("mac", FixedHardware.defaultMac(present, number));
                 }

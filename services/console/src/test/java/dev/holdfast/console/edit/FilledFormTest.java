@@ -221,7 +221,9 @@ class FilledFormTest {
     void aCardThatMovesUpKeepsItsHardwareAddress() {
         String twoCards = MACHINE + "    - bridge: br1\n";
 
-        assertThat(saved(twoCards, sent(twoCards, "remove.machine.network.0", "on")).machine().network())
+        assertThat(saved(twoCards, sent(twoCards, "remove.machine.network.0", "on"))
+                        .machine()
+                        .network())
                 .extracting(MachineNetwork::bridge, MachineNetwork::mac)
                 .containsExactly(tuple("br1", FixedHardware.defaultMac(spec(twoCards), 1)));
     }

@@ -73,7 +73,10 @@ public final class SchemaGate {
                         || command.request() instanceof OperatorCommand.PlanRequest
                         || command.request() instanceof OperatorCommand.TestWatchdog
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
-            case ClusterSettings settings -> settings.fencing() != null || settings.gap() != null || !settings.guestless().isEmpty();
+            case ClusterSettings settings ->
+                settings.fencing() != null
+                        || settings.gap() != null
+                        || !settings.guestless().isEmpty();
             case FenceReport report -> report.order() != 0;
             case FenceCheck _, HostReport _, IsoReport _, RaiseRules _ -> true;
             case ReplicaReport.DeletionReport _,

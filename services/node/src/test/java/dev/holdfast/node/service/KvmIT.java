@@ -45,7 +45,8 @@ class KvmIT {
     @Test
     void aMachineForWindowsWithATpm() throws Exception {
         try (TwoNodes nodes = new TwoNodes("kvm-windows", Duration.ofMinutes(10))) {
-            assertThat(thereAndBack(nodes, "memory: 128MiB, os: windows, tpm: true")).contains("TPM");
+            assertThat(thereAndBack(nodes, "memory: 128MiB, os: windows, tpm: true"))
+                    .contains("TPM");
             assertThat(nodes.shared().resolve("processes-b")).content().contains("hv-time=on");
         }
     }
@@ -90,7 +91,8 @@ class KvmIT {
     }
 
     private static String card(String backend, String id, String macEnd) {
-        return "-netdev %s -device virtio-net-pci,netdev=%s,mac=52:54:00:00:00:%s,romfile=".formatted(backend, id, macEnd);
+        return "-netdev %s -device virtio-net-pci,netdev=%s,mac=52:54:00:00:00:%s,romfile="
+                .formatted(backend, id, macEnd);
     }
 
     private static void start(TwoNodes nodes, String node, String cpu, String network) throws IOException {
@@ -101,7 +103,8 @@ class KvmIT {
         command.addAll(List.of(
                 "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
         // Checking classes takes minutes there.
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Dholdfast.patience=600"));
+        command.addAll(List.of(
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Dholdfast.patience=600"));
         nodes.start(
                 node,
                 command,

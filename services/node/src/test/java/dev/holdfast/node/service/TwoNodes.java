@@ -121,9 +121,7 @@ final class TwoNodes implements AutoCloseable {
 
     /** Puts the small machine of {@code infra/ci/vm-image} there, as system.raw. */
     void addImage() throws IOException {
-        Command.Result made = Command.of("../../infra/ci/vm-image")
-                .unlimited()
-                .run();
+        Command.Result made = Command.of("../../infra/ci/vm-image").unlimited().run();
         assertThat(made.succeeded()).as("infra/ci/vm-image").isTrue();
         Files.copy(Path.of(made.output().strip()), volume().resolve("system.raw"));
     }

@@ -27,7 +27,10 @@ public record IsoTransfers(OperationContext context) {
 
     /** The name under which a person's file is kept: "Win 11 (1).ISO" becomes "Win_11_1.ISO". */
     public static String nameOf(String file) {
-        return file.strip().replaceAll("[^A-Za-z0-9._+-]+", "_").replaceAll("^[._+-]+|_(?=\\.[^.]*$)", "").replaceFirst("^(?i:iso)$", "image.$0");
+        return file.strip()
+                .replaceAll("[^A-Za-z0-9._+-]+", "_")
+                .replaceAll("^[._+-]+|_(?=\\.[^.]*$)", "")
+                .replaceFirst("^(?i:iso)$", "image.$0");
     }
 
     /** To every node that takes guests. It succeeds if one of them has the image, and names the others. */

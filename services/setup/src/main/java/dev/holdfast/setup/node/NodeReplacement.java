@@ -53,7 +53,8 @@ public record NodeReplacement(Path data, ClusterConfig config, String node, Gues
      */
     public Result run(OperationContext context, Consumer<Plan> weigh) {
         List<GuestlessVoter> guestless = guestless(new SettingsReader(context.access()).state());
-        if (!Set.copyOf(new SettingsReader(context.access()).inForce().guestless()).equals(Set.copyOf(guestless))) {
+        if (!Set.copyOf(new SettingsReader(context.access()).inForce().guestless())
+                .equals(Set.copyOf(guestless))) {
             PlannedWork.requireArmed(new StateReader(context.access()).state());
         }
         MachineIdentity machine = MachineIdentity.fresh();
