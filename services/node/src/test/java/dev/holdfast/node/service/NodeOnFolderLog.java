@@ -80,8 +80,7 @@ final class NodeOnFolderLog {
                 limit,
                 Bandwidth.UNLIMITED,
                 _ -> Optional.of(GuardedServices.LIFE));
-        Admission admission =
-                new Admission(tls, () -> records.state().epochs());
+        Admission admission = new Admission(tls, () -> records.state().epochs());
 
         records.read();
         try (GuardedServices services = new GuardedServices(

@@ -32,9 +32,8 @@ class TlsThroughputBenchmark {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Writes to nearly each page of its gigabyte, sets the byte at 0x7e00, and halts. QEMU skips pages of zeros. */
-    private static final String BOOT_CODE =
-            "fa31c08ed8e4920c02e6920f0116507c0f20c00c010f22c0bb08008ec366bf00"
-                    + "0010002667c607016681c7001000006681ff0000f03f72ebfe06007ef4ebfd";
+    private static final String BOOT_CODE = "fa31c08ed8e4920c02e6920f0116507c0f20c00c010f22c0bb08008ec366bf00"
+            + "0010002667c607016681c7001000006681ff0000f03f72ebfe06007ef4ebfd";
 
     @TempDir
     private Path folder;
