@@ -142,7 +142,7 @@ class WeekInBrowserIT {
 
     private void disarmAndBalance() throws Exception {
         open("/", "#work a[href$='do=disarm']");
-        assertThat(send("disarm")).contains("DISARMED for 2h");
+        assertThat(send("disarm")).contains("DISARMED for 2 h");
         page.use(".buttons .primary");
         page.await("#work", "DISARMED");
         page.photograph("week-disarmed");
