@@ -40,7 +40,9 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WeekInBrowserIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The machine ignores its power button, so its first stop takes the whole grace of 2 minutes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String PERSON = "nightshift";
     private static final String GUEST = "/guest?name=erp";
