@@ -13,6 +13,7 @@ import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.Priority;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ServiceManager;
+import dev.holdfast.messaging.security.OpenSslProvider;
 import dev.holdfast.node.alerts.VoterAlerts;
 import dev.holdfast.node.broker.LeaderPlacement;
 import dev.holdfast.node.broker.QuorumJoin;
@@ -178,6 +179,9 @@ public final class NodeMain {
         writePid(folder);
         ParentWatch.start(() -> orphaned(config));
         UnpackedCode.loadAndRemove();
+        if (config.cluster().secure()) {
+            OpenSslProvider.install();
+        }
         long started = System.nanoTime();
         first.run();
         Optional<BrokerKeeper> broker = hasBroker

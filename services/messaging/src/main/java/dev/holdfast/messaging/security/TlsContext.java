@@ -56,7 +56,7 @@ record TlsContext(
 
     /**
      * The same suites, ChaCha20 first. Nodes run without the optimising compiler, which alone uses the processor's AES instructions;
-     * without them ChaCha20 is four times as fast.
+     * without them ChaCha20 is four times as fast. It is also the one that {@link OpenSslProvider} serves.
      */
     static String[] fastestFirst(String[] suites) {
         return Arrays.stream(suites).sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20"))).toArray(String[]::new);

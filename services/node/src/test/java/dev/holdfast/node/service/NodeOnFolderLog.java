@@ -12,6 +12,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.host.process.Command;
+import dev.holdfast.messaging.security.OpenSslProvider;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.replication.RoutedSender;
@@ -65,6 +66,7 @@ final class NodeOnFolderLog {
         Optional<PeerTls> tls = Optional.of(shared.resolve("secrets-" + node))
                 .filter(Files::exists)
                 .map(secrets -> new PeerTls(new NodeSecrets(secrets).of(ServiceName.REPLICATION)));
+        tls.ifPresent(_ -> OpenSslProvider.install());
         Duration limit = GuardedServices.PATIENCE;
         Function<String, Route> routes = other -> {
             Route plain = new TcpRoute(addresses.get(other));
