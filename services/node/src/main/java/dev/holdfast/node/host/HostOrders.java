@@ -68,13 +68,17 @@ final class HostOrders {
     /**
      * Returns at once.
      *
-     * @param canBeSpared whether the log answers and the other nodes are live; a reboot waits for that
+     * @param check whether the log answers and the other nodes are live; a reboot waits for that
      */
-    void look(Plans plans, HostFile allowed, boolean canBeSpared) {
+    void look(Plans plans, HostFile allowed, RebootCheck.Result check) {
         Order order = orderOf(plans, allowed);
-        looks = order != null && order.id().equals(seen) ? looks + 1 : 1;
+        boolean isSame = order != null && order.id().equals(seen);
+        if (isSame && awaitsReboot && check == RebootCheck.Result.AWAITS_NEWS) {
+            return;
+        }
+        looks = isSame ? looks + 1 : 1;
         boolean isReboot = order != null && order.isReboot();
-        if (isReboot && looks <= LOOKS && !canBeSpared) {
+        if (isReboot && looks <= LOOKS && check != RebootCheck.Result.CAN_BE_SPARED) {
             // The first news after a cut may be old, and the order taken back since.
             looks = 1;
         }
@@ -84,11 +88,15 @@ final class HostOrders {
             outcome = Outcome.NONE;
         }
         if (looks == LOOKS) {
-            try {
-                begin(order, plans.stop() != null && plans.stop().byUps());
-            } catch (IOException failed) {
-                end(order, failed.getMessage());
-            }
+            carryOut(order, plans);
+        }
+    }
+
+    private void carryOut(Order order, Plans plans) {
+        try {
+            begin(order, plans.stop() != null && plans.stop().byUps());
+        } catch (IOException failed) {
+            end(order, failed.getMessage());
         }
     }
 

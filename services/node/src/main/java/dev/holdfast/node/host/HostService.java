@@ -104,6 +104,7 @@ public final class HostService implements AutoCloseable {
                 Thread.sleep(TURN);
                 if (System.nanoTime() - asleepAt > STOOD_STILL.toNanos()) {
                     orders.lookAnew();
+                    rebootCheck.forget();
                 }
             }
         } catch (InterruptedException closed) {
@@ -115,7 +116,7 @@ public final class HostService implements AutoCloseable {
         try {
             HostPower.Reading read = power.newest();
             orders.look(
-                    plans.get(), read.allowed(), rebootCheck.passes(node.nodes().get(), updates.getAsLong()));
+                    plans.get(), read.allowed(), rebootCheck.look(node.nodes().get(), updates.getAsLong()));
             if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();

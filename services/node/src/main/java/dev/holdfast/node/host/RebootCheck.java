@@ -8,8 +8,18 @@ import java.util.Collection;
  * has just failed, every node stays live in it. So the host files a report, and looks for news of the decision maker after it.
  */
 final class RebootCheck {
+    /** Looks come once a second. Behind a voter's slow disk, a decision takes several. */
+    private static final int LOOKS_FOR_NEWS = 15;
+
     private final String node;
-    private long updatesBefore = Long.MAX_VALUE;
+    private long updatesBefore;
+    private int looksLeft;
+
+    enum Result {
+        CAN_BE_SPARED,
+        AWAITS_NEWS,
+        IS_NEEDED
+    }
 
     RebootCheck(String node) {
         this.node = node;
@@ -17,13 +27,29 @@ final class RebootCheck {
 
     /** The log has acknowledged a report that was sent when so many updates of the state had been read. */
     void acknowledged(long updates) {
-        updatesBefore = updates;
+        if (looksLeft == 0) {
+            updatesBefore = updates;
+            looksLeft = LOOKS_FOR_NEWS;
+        }
     }
 
-    /** One acknowledgement counts for one call. */
-    boolean passes(Collection<NodeState> nodes, long updates) {
-        boolean logAnswers = updates > updatesBefore;
-        updatesBefore = Long.MAX_VALUE;
-        return logAnswers && nodes.stream().allMatch(each -> each.name().equals(node) || each.isLive());
+    /** One acknowledgement lets one look pass. */
+    Result look(Collection<NodeState> nodes, long updates) {
+        boolean othersAreLive = nodes.stream().allMatch(each -> each.name().equals(node) || each.isLive());
+        if (looksLeft == 0 || !othersAreLive) {
+            looksLeft = 0;
+            return Result.IS_NEEDED;
+        }
+        if (updates > updatesBefore) {
+            looksLeft = 0;
+            return Result.CAN_BE_SPARED;
+        }
+        looksLeft--;
+        return looksLeft > 0 ? Result.AWAITS_NEWS : Result.IS_NEEDED;
+    }
+
+    /** This process has stood still, so news may be old. */
+    void forget() {
+        looksLeft = 0;
     }
 }

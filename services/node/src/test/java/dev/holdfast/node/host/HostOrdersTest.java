@@ -38,12 +38,12 @@ class HostOrdersTest {
         HostOrders orders = new HostOrders("a", new Incarnation(1, 1), folder);
 
         while (!orders.outcome().isFailedPowerOff()) {
-            orders.look(stopped, allowed, false);
+            orders.look(stopped, allowed, RebootCheck.Result.IS_NEEDED);
             Thread.sleep(10);
         }
 
         assertThat(orders.outcome().failure()).contains("ended with 3");
-        orders.look(Plans.NONE, allowed, false);
+        orders.look(Plans.NONE, allowed, RebootCheck.Result.IS_NEEDED);
         assertThat(orders.outcome()).isEqualTo(HostOrders.Outcome.NONE);
     }
 
@@ -55,11 +55,11 @@ class HostOrdersTest {
                 Plans::stop,
                 new ClusterStop("ann", true, false, true, ClusterStop.Stage.STOPPED, Duration.ZERO, Map.of("a", 1L)));
         HostOrders orders = new HostOrders("a", new Incarnation(1, 1), folder);
-        orders.look(stopped, HostFile.NONE, false);
-        orders.look(stopped, HostFile.NONE, false);
+        orders.look(stopped, HostFile.NONE, RebootCheck.Result.IS_NEEDED);
+        orders.look(stopped, HostFile.NONE, RebootCheck.Result.IS_NEEDED);
 
         orders.lookAnew();
-        orders.look(stopped, HostFile.NONE, false);
+        orders.look(stopped, HostFile.NONE, RebootCheck.Result.IS_NEEDED);
 
         assertThat(folder.run().resolve("last-host-order")).doesNotExist();
     }
@@ -82,23 +82,30 @@ class HostOrdersTest {
 
         for (int look = 0; look < 3; look++) {
             check.acknowledged(5);
-            orders.look(ordered, allowed, check.passes(suspect, 6));
+            orders.look(ordered, allowed, check.look(suspect, 6));
             // The log has taken no further report.
-            orders.look(ordered, allowed, check.passes(live, 7));
+            orders.look(ordered, allowed, check.look(live, 7));
             // It has, but the decision maker is silent.
             check.acknowledged(7);
-            orders.look(ordered, allowed, check.passes(live, 7));
+            for (int second = 0; second < 15; second++) {
+                orders.look(ordered, allowed, check.look(live, 7));
+            }
         }
         assertThat(orders.awaitsReboot()).isTrue();
         assertThat(folder.run().resolve("last-host-order")).doesNotExist();
 
         check.acknowledged(7);
-        orders.look(ordered, allowed, check.passes(live, 8));
+        orders.look(ordered, allowed, check.look(live, 8));
         assertThat(orders.awaitsReboot())
                 .as("the first news after a cut may be old")
                 .isTrue();
-        check.acknowledged(8);
-        orders.look(ordered, allowed, check.passes(live, 9));
+        // A slow log is no failed one.
+        for (int second = 0; second < 7; second++) {
+            check.acknowledged(8);
+            orders.look(ordered, allowed, check.look(live, 8));
+        }
+        assertThat(orders.awaitsReboot()).isTrue();
+        orders.look(ordered, allowed, check.look(live, 9));
         assertThat(orders.awaitsReboot()).isFalse();
         while (orders.outcome().failure() == null) {
             Thread.sleep(10);
