@@ -138,8 +138,19 @@ public final class ReadinessWatch implements AutoCloseable {
         }
     }
 
+    /** Returns once the log has what is new. It may wait for the log and for a check. */
+    void reportNow() {
+        try {
+            turn();
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException failed) {
+            wake();
+        }
+    }
+
     /** Checks and reports, if either is due. */
-    void turn() throws InterruptedException {
+    synchronized void turn() throws InterruptedException {
         if (!hasJoined()) {
             return;
         }

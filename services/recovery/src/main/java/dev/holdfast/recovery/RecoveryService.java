@@ -6,6 +6,7 @@ import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Received;
@@ -80,6 +81,7 @@ public final class RecoveryService implements AutoCloseable {
     private final Map<String, Duration> graces = new ConcurrentHashMap<>();
     private final OrderRefusals refusals = new OrderRefusals();
     private volatile boolean stopping;
+    private volatile ReadinessWatch readiness;
     private final ReadingLoop loop;
     /** Apart from the loop, which must never wait for a disk. */
     private final ExecutorService claims = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("actions").factory());
@@ -195,9 +197,20 @@ public final class RecoveryService implements AutoCloseable {
         }
     }
 
+    /** That watch reports before a change of drives is answered. */
+    public void keepUpToDate(ReadinessWatch watch) {
+        readiness = watch;
+    }
+
     private void perform(GuestEvent.PerformAction order) {
         try {
-            report(order, true, actions.perform(order));
+            String answer = actions.perform(order);
+            ReadinessWatch watch = readiness;
+            if (watch != null && order.action() == GuestAction.DRIVES) {
+                // Until now its drives differed from its file. A live migration may be asked for right after the answer.
+                watch.reportNow();
+            }
+            report(order, true, answer);
         } catch (IOException | RuntimeException failed) {
             report(order, false, order.guest() + " on " + order.node() + ": " + failed.getMessage());
         }

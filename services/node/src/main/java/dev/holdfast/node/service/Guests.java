@@ -104,6 +104,7 @@ record Guests(
         ReadinessWatch watch = ReadinessWatch.begin(
                 node, () -> log.guests().values(), guard, new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), clock::now);
         readiness.wakeFromNow(watch);
+        service.keepUpToDate(watch);
         TopicWriter<IsoReport> isoReports = new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder());
         IsoOrders isos = new IsoOrders(
                 facts.node(), incarnation, new IsoStore(folder.root().resolveSibling(IsoImage.FOLDER), facts.node()), viewers,

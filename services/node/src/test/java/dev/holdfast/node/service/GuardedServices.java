@@ -198,12 +198,14 @@ final class GuardedServices implements AutoCloseable {
 
     /** Begins to report its processor, and which guests it can start. */
     ReadinessWatch watchReadiness() {
-        return ReadinessWatch.begin(
+        ReadinessWatch watch = ReadinessWatch.begin(
                 facts(),
                 () -> log.state().get().guests().values(),
                 guard,
                 new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, log.reports(), ENCODER),
                 log.clock());
+        recovery.keepUpToDate(watch);
+        return watch;
     }
 
     private NodeFacts facts() {
