@@ -49,13 +49,24 @@ public final class GuestAddresses {
     private GuestSpec alone(GuestSpec spec) {
         guests.stream()
                 .filter(other -> !other.name().equals(spec.name()))
-                .filter(other -> spec.address() == null && other.spec().address() == null && other.spec().port() == spec.port())
+                .filter(other -> usesNodesAddress(spec) && usesNodesAddress(other.spec()) && other.spec().port() == spec.port())
                 .findFirst()
                 .ifPresent(other -> {
                     throw Failure.badInput("port " + spec.port() + " is used by guest " + other.name()
                             + ", and both guests use the address of their node. Choose another port");
                 });
         return spec;
+    }
+
+    private static boolean usesNodesAddress(GuestSpec spec) {
+        return spec.address() == null && !isOnlyOnBridges(spec);
+    }
+
+    /** Such a machine takes no port of its node. */
+    public static boolean isOnlyOnBridges(GuestSpec spec) {
+        return spec.machine() != null
+                && !spec.machine().network().isEmpty()
+                && spec.machine().network().stream().allMatch(card -> card.bridge() != null);
     }
 
     private String before(Net net, String name) {

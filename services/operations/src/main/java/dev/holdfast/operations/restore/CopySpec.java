@@ -58,7 +58,7 @@ final class CopySpec {
      */
     AdaptedSpec named(String name, String address) {
         requireOwn(address);
-        boolean sharesAddress = address == null && !(reach instanceof Net);
+        boolean sharesAddress = address == null && !(reach instanceof Net) && !GuestAddresses.isOnlyOnBridges(original);
         GuestSpec copy;
         try {
             copy = original.toBuilder()
@@ -96,7 +96,8 @@ final class CopySpec {
     }
 
     private void requireOwn(String address) {
-        if (address == null && isBridged()) {
+        // An original without an address is asked through its agent, and so is its copy.
+        if (address == null && isBridged() && original.address() != null) {
             throw Failure.badInput(
                     original.name() + " is on a bridge and has its address inside. Give the copy another one with "
                             + "--address IP. It gets a new MAC, for which your DHCP server can hand out that address");

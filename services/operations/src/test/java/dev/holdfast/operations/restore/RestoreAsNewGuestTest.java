@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,6 +119,22 @@ class RestoreAsNewGuestTest {
                 .singleElement()
                 .asString()
                 .contains("fixed inside the machine");
+    }
+
+    @Test
+    void aMachineThatIsAskedThroughItsAgentNeedsNoAddress() {
+        GuestSpec addressed = machine("{bridge: br0}", "address: 10.77.0.50");
+        GuestSpec original = addressed.toBuilder()
+                .set(GuestSpec::machine, addressed.machine().with(MachineSpec::agent, true))
+                .set(GuestSpec::probe, ProbeSpec.Agent.builder().build())
+                .set(GuestSpec::address, null)
+                .build();
+
+        AdaptedSpec copy = new CopySpec(original, MACHINES, List.of()).named("old", null);
+
+        assertThat(copy.spec().address()).isNull();
+        assertThat(copy.spec().port()).isEqualTo(original.port());
+        assertThat(copy.notes()).singleElement().asString().contains("with a new MAC");
     }
 
     private static GuestSpec machine(String card, String more) {
