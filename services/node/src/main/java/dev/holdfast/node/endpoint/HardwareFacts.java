@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 final class HardwareFacts {
 
     private static final Duration ZFS_ANSWERS_WITHIN = Duration.ofSeconds(2);
+    /** Readers strip the answer, so no line may end with an empty field. */
+    private static final String NONE = "none";
 
     private HardwareFacts() {}
 
@@ -43,7 +45,7 @@ final class HardwareFacts {
                 .flatMap(dataset -> PoolCare.of(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset))
                 .ifPresent(pool -> {
                     line(lines, "redundant", "", pool.pool(), Boolean.toString(pool.isRedundant()));
-                    line(lines, "scrubbed", "", pool.pool(), Objects.toString(pool.scrubbedAt(), ""));
+                    line(lines, "scrubbed", "", pool.pool(), Objects.toString(pool.scrubbedAt(), NONE));
                 });
         if (!namesWatchdog(folder)) {
             line(
@@ -53,7 +55,7 @@ final class HardwareFacts {
                     "",
                     HardwareWatchdog.find()
                             .map(found -> found.device().toString())
-                            .orElse(""));
+                            .orElse(NONE));
         }
         return lines.toString();
     }

@@ -11,17 +11,20 @@ final class HardwareChecks {
     /** Debian scrubs once a month. */
     private static final Duration OLD_SCRUB = Duration.ofDays(45);
 
+    private static final String NONE = "none";
+
     private HardwareChecks() {}
 
     /**
      * @param installed what the node answers to {@code GET /installed}
-     * @param isOneHost whether all nodes are on one machine, to try it out
+     * @param isOneHost whether all nodes are on one machine, to try it out: they cannot share its watchdog
      */
     static List<Check> of(String node, String installed, boolean isOneHost, Instant now) {
         return installed
                 .lines()
                 .map(line -> line.split("\t", -1))
-                .filter(fields -> fields.length == 4 && !isOneHost)
+                .filter(fields -> fields.length == 4)
+                .filter(fields -> !isOneHost || !"unused-watchdog".equals(fields[0]))
                 .flatMap(fields -> check(node, fields[0], fields[2], fields[3], now).stream())
                 .toList();
     }
@@ -49,7 +52,7 @@ final class HardwareChecks {
     }
 
     private static Optional<Check> scrub(String node, String pool, String time, Instant now) {
-        Duration age = time.isEmpty() ? null : Duration.between(Instant.parse(time), now);
+        Duration age = NONE.equals(time) ? null : Duration.between(Instant.parse(time), now);
         if (age != null && age.compareTo(OLD_SCRUB) < 0) {
             return Optional.empty();
         }
@@ -64,7 +67,7 @@ final class HardwareChecks {
     }
 
     private static Check watchdog(String node, String device) {
-        return device.isEmpty()
+        return NONE.equals(device)
                 ? Check.note(
                         "no-watchdog",
                         node,

@@ -21,7 +21,7 @@ class HardwareChecksTest {
     }
 
     @Test
-    void whatIsLackingIsANoteWithItsRemedyUnlessTheClusterIsOnlyTriedOut() {
+    void whatIsLackingIsANoteWithItsRemedy() {
         String lacking =
                 "redundant\t\ttank\tfalse\nscrubbed\t\ttank\t2026-09-01T00:00:00Z\nunused-watchdog\t\t\t/dev/watchdog1\n";
 
@@ -30,7 +30,10 @@ class HardwareChecksTest {
                 .hasSize(3)
                 .asString()
                 .contains("without redundancy", "91 days ago", "zpool scrub tank", "'watchdog: /dev/watchdog1'");
-        assertThat(HardwareChecks.of("a", lacking, true, NOW)).isEmpty();
+        assertThat(HardwareChecks.of("a", lacking, true, NOW))
+                .hasSize(2)
+                .asString()
+                .doesNotContain("watchdog");
     }
 
     @Test
