@@ -85,7 +85,8 @@ final class RepositoryCopy {
                         .map(why -> held(sent, why))
                         .orElseGet(() -> new Result(sent, null));
             }
-            if (fault.isPresent() && present.equals(listed)) {
+            // A check can also fail for a passing cause, such as a lock. Only a person could undo what follows.
+            if (fault.isPresent() && present.equals(listed) && attempt > 1) {
                 return acceptsLoss ? new Result(sent, name + " " + fault.get()) : held(sent, fault.get());
             }
         }
