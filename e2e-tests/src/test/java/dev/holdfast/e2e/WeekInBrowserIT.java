@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WeekInBrowserIT {
 
-    /** The machine ignores its power button, so its first stop takes the whole grace of 2 minutes. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -48,8 +47,8 @@ class WeekInBrowserIT {
     private static final String GUEST = "/guest?name=erp";
     private static final String IMAGE = "Tiny_installer_1.iso";
 
-    /** Sleeps for ever: sti; hlt; jmp back. */
-    private static final String BOOT_CODE = "fbf4ebfc";
+    /** Enables the power button of ACPI, sleeps until its status shows, and switches the machine off. */
+    private static final String BOOT_CODE = "ba0206b80001effb" + "f4ba0006edf6c40174f6" + "ba0406b80020eff4";
 
     private TestCluster cluster;
     private ConsoleProcess console;
@@ -285,6 +284,9 @@ class WeekInBrowserIT {
         assertThat(send("copy-iso")).contains(IMAGE + " is stored on c");
         assertThat(ownImages().resolve(IMAGE)).hasSameBinaryContentAs(iso);
 
+        // Its backup may be from before the disc was ejected, and an image in a drive cannot be deleted.
+        open("/guest?name=erp-restored", "#manage a[href*='do=remove&']");
+        send("remove");
         open("/isos", "#iso-list a[href*='do=delete-iso']");
         assertThat(send("delete-iso")).contains("is deleted on a, b, c");
         assertThat(List.of(images, ownImages()))

@@ -4,6 +4,7 @@ import dev.holdfast.console.act.AnswerPage;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.console.live.Recent;
+import dev.holdfast.console.page.ShortForms;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.request.Operator;
@@ -117,6 +118,9 @@ public final class Jobs {
         }
 
         synchronized void end(boolean well, String result) {
+            if (well) {
+                lines.removeIf(line -> line.startsWith("waiting "));
+            }
             result.lines().forEach(this);
             succeeded = well;
         }
@@ -125,6 +129,7 @@ public final class Jobs {
             List<String> shown = Stream.concat(
                             lines.stream(), Stream.of(progress).filter(_ -> succeeded == null))
                     .map(mask)
+                    .map(ShortForms::of)
                     .toList();
             if (succeeded == null) {
                 return new AnswerPage("In progress", "", shown, true, "");

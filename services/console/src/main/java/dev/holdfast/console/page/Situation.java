@@ -188,6 +188,6 @@ public final class Situation {
 
     /** Free text without secrets, and with durations that people can read; empty for null. */
     String masked(String text) {
-        return Times.inSeconds(reading.secrets().masked(text));
+        return ShortForms.of(Times.inSeconds(reading.secrets().masked(text)));
     }
 }
