@@ -65,7 +65,7 @@ final class NextRelease {
                             /** The guest's process was started;""")),
                 source(folder, CORE.resolve("event/JournalEntry.java"), text -> withField(text, "JournalInput", NAME)),
                 source(folder, CORE.resolve("state/NodeState.java"), text -> withField(text, "NodeState", "")),
-                source(folder, CORE.resolve("fold/NodeEdit.java"), NextRelease::keepingRelease),
+                source(folder, CORE.resolve("state/NodeEdit.java"), NextRelease::keepingRelease),
                 source(folder, TOPICS, text -> replace(text, "\"GuestHealth\"", "\"GuestHealth\", \"GuestPaused\"")));
         compile(sources, classes, own.classPath());
         return new NextRelease(new JavaProgram(own.java(), classes + File.pathSeparator + own.classPath()));

@@ -7,7 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,6 +73,24 @@ class RoomsTest {
     }
 
     @Test
+    void thePackagesOfRecoveryFormNoCircle() {
+        assertThat(packagesInCircles("recovery")).isEmpty();
+    }
+
+    /**
+     * The records of the log and of the state hold each other across subjects: a report holds a {@code Backup}, which holds
+     * a {@code Snapshot} of the messages, and {@code ClusterState} holds the {@code Plans}, which ask it about its nodes.
+     * No other package may join this circle, and none of those that decide or fold is in it.
+     */
+    @Test
+    void onlyThePackagesOfTheRecordsOfCoreFormACircle() {
+        assertThat(packagesInCircles("core"))
+                .map(name -> name.replace("dev.holdfast.core.", ""))
+                .containsExactlyInAnyOrder(
+                        "backup", "copy", "event", "fence", "message", "mirror", "plan", "promise", "state", "volume");
+    }
+
+    @Test
     void noPackageOfTheCommandLineImportsFromItsRoot() {
         assertThat(matches(CLI, "import (?:static )?dev\\.holdfast\\.cli\\.([A-Z*]\\w*)"))
                 .filteredOn(use -> !use.file().getParent().equals(CLI))
@@ -114,6 +137,33 @@ class RoomsTest {
 
     static Stream<String> modules() {
         return Stream.concat(rooms(), Stream.of("e2e-tests"));
+    }
+
+    private static List<String> packagesInCircles(String service) {
+        Map<String, Set<String>> uses = new HashMap<>();
+        for (Use use : matches(ROOT.resolve("services/" + service + "/src/main/java"), USE)) {
+            String from = packageOf(use.file());
+            String to = use.name().replaceFirst("\\.([A-Z].*)?$", "");
+            if (!to.equals(from)) {
+                uses.computeIfAbsent(from, _ -> new HashSet<>()).add(to);
+            }
+        }
+        assertThat(uses).isNotEmpty();
+        return uses.keySet().stream()
+                .filter(name -> reachedFrom(name, uses).contains(name))
+                .toList();
+    }
+
+    private static Set<String> reachedFrom(String start, Map<String, Set<String>> uses) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(uses.get(start));
+        while (!open.isEmpty()) {
+            String name = open.pop();
+            if (reached.add(name)) {
+                open.addAll(uses.getOrDefault(name, Set.of()));
+            }
+        }
+        return reached;
     }
 
     private static String packageOf(Path file) {

@@ -4,7 +4,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.wire.PlainHttp;
 import dev.holdfast.cluster.wire.SlowDisk;
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -2,8 +2,8 @@ package dev.holdfast.encoding;
 
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -4,6 +4,7 @@ import dev.holdfast.core.agent.AddressConflict;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.host.network.ArpProbe;
 import dev.holdfast.host.network.GuestAddress;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -15,6 +15,7 @@ import dev.holdfast.host.process.GuestSecrets;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

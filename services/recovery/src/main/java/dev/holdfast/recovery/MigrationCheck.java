@@ -9,6 +9,7 @@ import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.command.Prerequisites;
 import dev.holdfast.qemu.command.ProcessorModels;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import dev.holdfast.encoding.binding.BindingException;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

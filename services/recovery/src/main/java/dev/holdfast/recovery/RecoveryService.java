@@ -20,6 +20,7 @@ import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.recovery.action.GuestActions;
 import dev.holdfast.recovery.action.ViewerPort;
+import dev.holdfast.recovery.facts.NodeFacts;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.time.Duration;

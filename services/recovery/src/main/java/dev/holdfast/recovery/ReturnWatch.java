@@ -4,6 +4,8 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FolderCheck;
+import dev.holdfast.recovery.facts.GuestVolumes;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -16,6 +16,7 @@ import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.qemu.command.Prerequisites;
 import dev.holdfast.qemu.command.ProcessorModels;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

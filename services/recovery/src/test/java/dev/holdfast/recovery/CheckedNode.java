@@ -4,6 +4,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.recovery.facts.NodeFacts;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecReading;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.core.volume.VolumeRule;
+import dev.holdfast.recovery.facts.GuestVolumes;
 import java.nio.file.Path;
 import java.util.Optional;
 

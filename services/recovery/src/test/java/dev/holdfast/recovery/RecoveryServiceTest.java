@@ -19,6 +19,7 @@ import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.recovery.action.ViewerPort;
+import dev.holdfast.recovery.facts.NodeFacts;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,6 +14,7 @@ import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

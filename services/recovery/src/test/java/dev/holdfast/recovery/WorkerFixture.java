@@ -16,6 +16,7 @@ import dev.holdfast.core.message.GuestReport.GuestStarted;
 import dev.holdfast.core.message.GuestReport.StartFailed;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.protocol.Exit;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

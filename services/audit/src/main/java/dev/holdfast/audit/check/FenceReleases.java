@@ -1,12 +1,12 @@
 package dev.holdfast.audit.check;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.input.Consumed;

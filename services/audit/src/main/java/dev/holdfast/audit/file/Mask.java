@@ -1,8 +1,8 @@
 package dev.holdfast.audit.file;
 
-import dev.holdfast.core.event.StoredReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.Passwords;
+import dev.holdfast.core.reason.StoredReason;
 import dev.holdfast.spec.MaskedSpec;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.audit.Recorded;
 import dev.holdfast.audit.fold.Past;
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.node.Majority;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -4,7 +4,7 @@ import dev.holdfast.cli.terminal.Confirmation;
 import dev.holdfast.cli.terminal.Terminal;
 import dev.holdfast.cli.terminal.TransferProgress;
 import dev.holdfast.cli.verb.GuestChange;
-import dev.holdfast.core.decide.placement.LiveMoves;
+import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;

@@ -1,9 +1,9 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.core.decide.placement.LiveMoves;
-import dev.holdfast.core.event.PlainReason;
+import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -3,7 +3,7 @@ package dev.holdfast.console.act;
 import dev.holdfast.console.http.Link;
 import dev.holdfast.console.http.Request;
 import dev.holdfast.core.alert.Subject;
-import dev.holdfast.core.decide.placement.LiveMoves;
+import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.view.Failure;

@@ -1,8 +1,8 @@
 package dev.holdfast.console.act;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;

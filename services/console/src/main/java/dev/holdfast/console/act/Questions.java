@@ -1,7 +1,7 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.console.live.Reading;
-import dev.holdfast.core.decide.placement.SeenRule;
+import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.message.Seen;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.overview.Overview;

@@ -2,8 +2,8 @@ package dev.holdfast.console.act;
 
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.event.VolumeEvent.VolumeReinstated;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.cost.DryRun;
 import dev.holdfast.view.output.Span;

@@ -1,7 +1,7 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;

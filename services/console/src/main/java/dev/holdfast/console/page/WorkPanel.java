@@ -1,6 +1,6 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.core.decide.placement.LoadBalance;
+import dev.holdfast.core.decide.balance.LoadBalance;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.plan.Balancing;
 import dev.holdfast.core.plan.RollingReboot;

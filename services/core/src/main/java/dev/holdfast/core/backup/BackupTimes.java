@@ -1,7 +1,7 @@
 package dev.holdfast.core.backup;
 
 import dev.holdfast.core.guest.BackupPolicy;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.core.copy;
 
 import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.util.List;
 import java.util.Map;
 

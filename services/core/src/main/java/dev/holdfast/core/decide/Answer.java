@@ -1,8 +1,8 @@
 package dev.holdfast.core.decide;
 
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 
 /** The answer to a command. */

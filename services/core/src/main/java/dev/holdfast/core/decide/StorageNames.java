@@ -2,9 +2,9 @@ package dev.holdfast.core.decide;
 
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.FoundBranch;

@@ -6,6 +6,7 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRequest;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
+import dev.holdfast.core.reason.Reason;
 import java.time.Instant;
 
 /** A decision about a guest's backups. None changes what runs where. */

@@ -4,6 +4,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.IsoAction;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.reason.PlainReason;
 
 /** A decision about the cluster as a whole. */
 public sealed interface ClusterEvent extends Event

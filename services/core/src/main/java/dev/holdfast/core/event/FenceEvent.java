@@ -4,6 +4,7 @@ import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.fence.LevelProof;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.reason.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,6 +10,8 @@ import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.reason.PlainReason;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.reason.PlainReason;
 
 /** A decision about a node. */
 public sealed interface NodeEvent extends Event

@@ -1,6 +1,6 @@
 package dev.holdfast.core.fence;
 
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.holdfast.core.fence;
 
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

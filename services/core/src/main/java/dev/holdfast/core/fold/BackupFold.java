@@ -5,6 +5,7 @@ import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupRetry;
 import dev.holdfast.core.backup.BackupWait;
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.backup.BackupsEdit;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.guest.BackupPolicy;

@@ -18,6 +18,7 @@ import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ColdStart;
 import dev.holdfast.core.state.Frozen;
+import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastHeard;

@@ -5,6 +5,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

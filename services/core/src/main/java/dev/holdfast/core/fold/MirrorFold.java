@@ -5,11 +5,12 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Outage;
-import dev.holdfast.core.state.Sorted;
 import java.util.Map;
 
 /** What events do to a machine's mirror and live migration. */

@@ -2,7 +2,6 @@ package dev.holdfast.core.fold;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
@@ -10,11 +9,13 @@ import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.volume.NamedSnapshot;
 import java.util.function.Predicate;

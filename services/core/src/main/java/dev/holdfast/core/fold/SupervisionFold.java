@@ -7,6 +7,7 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.Supervision;
 import java.time.Duration;

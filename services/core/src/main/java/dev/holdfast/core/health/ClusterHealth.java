@@ -1,11 +1,11 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;

@@ -1,12 +1,12 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.placement.GuestLinks;
-import dev.holdfast.core.event.PlainReason;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.Finding.Area;
-import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
+import dev.holdfast.core.readiness.CopyFailures;
+import dev.holdfast.core.reason.PlainReason;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -24,12 +24,6 @@ import java.util.Set;
  * <p>Alerts are decided by these conditions and limits, and a replay compares them: see {@link ClusterHealth}.
  */
 public final class GuestFindings {
-
-    /**
-     * Intervals that a copy may be old before it is said, and before it is a failure if no other is younger. Other
-     * limits here break the replay of journals with alerts.
-     */
-    private static final int LATE = 2;
 
     private static final int TOO_LATE = 10;
 
@@ -209,11 +203,11 @@ public final class GuestFindings {
         // That a node is away is said of the node.
         List<String> late = behind.entrySet().stream()
                 .filter(copy -> facts.state().node(copy.getKey()).isLive() && !failing.contains(copy.getKey()))
-                .filter(copy -> copy.getValue().compareTo(after(interval, LATE)) > 0)
+                .filter(copy -> copy.getValue().compareTo(after(interval, CopyFailures.LATE)) > 0)
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        String problem = problem(replication);
+        String problem = CopyFailures.problem(replication);
         String advice = advice(guest);
         if (youngest.compareTo(after(interval, TOO_LATE)) > 0) {
             findings.add(Finding.failure(Area.COPIES, guest.name(),
@@ -233,7 +227,7 @@ public final class GuestFindings {
         Set<String> failing = new HashSet<>();
         if (guest.phase() instanceof GuestPhase.Running && !guest.replication().isPaused()) {
             guest.replication().targets().forEach((node, target) -> {
-                if (target.failures() > LATE && facts.state().node(node).isLive() && guest.isTarget(node)) {
+                if (target.failures() > CopyFailures.LATE && facts.state().node(node).isLive() && guest.isTarget(node)) {
                     failing.add(node);
                     findings.add(Finding.warning(Area.COPIES, guest.name(),
                             "Guest " + guest.name() + ": " + target.failures() + " copies to " + node + " failed in a row: "
@@ -247,13 +241,7 @@ public final class GuestFindings {
 
     /** Whether its copy on that node, which is so far behind, is late or fails again and again. */
     public static boolean isLate(GuestState guest, String node, Duration behind) {
-        return keepsFailing(guest, node) || behind.compareTo(after(guest.spec().replication().interval(), LATE)) > 0;
-    }
-
-    /** Whether copying it to that node fails again and again. */
-    public static boolean keepsFailing(GuestState guest, String node) {
-        Replication.Target target = guest.replication().targets().get(node);
-        return target != null && target.failures() > LATE;
+        return CopyFailures.keepsFailing(guest, node) || behind.compareTo(after(guest.spec().replication().interval(), CopyFailures.LATE)) > 0;
     }
 
     /** Whether it runs and should be mirrored, and only one node has its newest writes. */
@@ -271,26 +259,11 @@ public final class GuestFindings {
                 : "no mirror yet; if an earlier release started it, it needs a restart";
     }
 
-    /** Whether its snapshots fail, so that no node gets a new copy. */
-    public static boolean lacksSnapshots(GuestState guest) {
-        return !problem(guest.replication()).isEmpty();
-    }
-
     private static String advice(GuestState guest) {
         return "'replicas " + guest.name() + "' shows why; 'replicate now " + guest.name() + "' retries at once";
     }
 
     private static Duration after(Duration interval, int intervals) {
         return interval.multipliedBy(intervals).plus(ON_ITS_WAY);
-    }
-
-    /** One dropped snapshot is made up for by the next. */
-    private static String problem(Replication replication) {
-        if (replication.dropped() > LATE) {
-            return ": " + replication.dropped() + " snapshots dropped in a row: " + replication.problem();
-        }
-        return replication.problem() != null && replication.problem().startsWith(SnapshotTaken.NOT_COPIED)
-                ? ": " + SnapshotTaken.problem(replication.problem())
-                : "";
     }
 }

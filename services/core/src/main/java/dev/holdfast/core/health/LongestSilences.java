@@ -1,7 +1,7 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Majority;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,12 +1,13 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -1,12 +1,12 @@
 package dev.holdfast.core.health;
 
 import dev.holdfast.core.decide.placement.Affinity;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

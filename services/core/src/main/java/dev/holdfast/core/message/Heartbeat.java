@@ -5,7 +5,7 @@ import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.NodeRoles;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.holdfast.core.message;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.Usage;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

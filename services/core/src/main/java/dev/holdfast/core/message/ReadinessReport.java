@@ -2,7 +2,7 @@ package dev.holdfast.core.message;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Processor;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.Map;
 

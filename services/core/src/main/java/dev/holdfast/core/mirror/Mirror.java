@@ -1,7 +1,7 @@
 package dev.holdfast.core.mirror;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.LastWriter;
 import java.util.Comparator;
 

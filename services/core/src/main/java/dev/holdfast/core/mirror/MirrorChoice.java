@@ -1,6 +1,5 @@
 package dev.holdfast.core.mirror;
 
-import dev.holdfast.core.decide.placement.PlacementRules;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -29,7 +28,7 @@ public final class MirrorChoice {
                 .sorted(Comparator.<NodeState, Boolean>comparing(node -> !couldStart(guest, node, guests))
                         .thenComparing(node ->
                                 preferred.contains(node.name()) ? preferred.indexOf(node.name()) : preferred.size())
-                        .thenComparing(PlacementRules::leads)
+                        .thenComparing(NodeState::leads)
                         .thenComparing(node -> node.running().size())
                         .thenComparing(NodeState::name))
                 .toList();

@@ -1,9 +1,9 @@
 package dev.holdfast.core.mirror;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

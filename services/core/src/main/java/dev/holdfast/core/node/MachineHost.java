@@ -1,9 +1,9 @@
 package dev.holdfast.core.node;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.reason.Reason;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  */
 public record MachineHost(String qemu, boolean kvm, long memoryBytes, List<String> bridges, List<HostInterface> interfaces,
         long reservedBytes) {
+
+    /** What QEMU itself was seen to take beside the machine's memory. */
+    public static final long QEMU_BYTES = 128L << 20;
 
     /** A node names no more. If it names so many, it may have others. */
     public static final int MOST_INTERFACES = 64;

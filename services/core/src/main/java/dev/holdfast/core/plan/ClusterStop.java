@@ -1,10 +1,10 @@
 package dev.holdfast.core.plan;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Sorted;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;

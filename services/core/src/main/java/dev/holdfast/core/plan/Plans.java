@@ -1,9 +1,9 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.builder.Buildable;
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Sorted;
 import java.util.Map;
 import java.util.Optional;
 

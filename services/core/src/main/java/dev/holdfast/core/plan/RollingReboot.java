@@ -1,7 +1,7 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.builder.Buildable;
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.reason.Reason;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.core.promise;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.plan.Disarming;
 import java.time.Duration;
 import java.util.Comparator;

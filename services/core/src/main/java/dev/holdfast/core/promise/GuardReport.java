@@ -1,6 +1,6 @@
 package dev.holdfast.core.promise;
 
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.sorted.Sorted;
 import java.util.Map;
 import java.util.TreeMap;
 

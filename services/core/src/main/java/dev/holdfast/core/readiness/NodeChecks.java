@@ -1,6 +1,5 @@
 package dev.holdfast.core.readiness;
 
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
@@ -10,9 +9,6 @@ import java.util.Map;
 
 /** Whether what a node has reported of its own check still counts. A replay depends on these limits and words. */
 public final class NodeChecks {
-
-    /** What QEMU itself was seen to take beside the machine's memory. */
-    public static final long QEMU_BYTES = 128L << 20;
 
     /** A node repeats its report after so long, if nothing has changed. */
     public static final Duration REPEATED_AFTER = Duration.ofMinutes(10);

@@ -1,6 +1,6 @@
 package dev.holdfast.core.readiness;
 
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;

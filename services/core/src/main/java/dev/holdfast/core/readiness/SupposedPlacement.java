@@ -1,10 +1,10 @@
 package dev.holdfast.core.readiness;
 
+import dev.holdfast.core.decide.order.GuestOrdering;
 import dev.holdfast.core.decide.placement.Affinity;
-import dev.holdfast.core.decide.placement.GuestOrdering;
 import dev.holdfast.core.decide.placement.PlacementRules;
 import dev.holdfast.core.guest.NodeRules;
-import dev.holdfast.core.health.GuestFindings;
+import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.state.ClusterState;
@@ -111,7 +111,7 @@ final class SupposedPlacement {
     }
 
     private static long leftForStart(NodeState node, Load load) {
-        return node.readiness().memoryBytes() - load.bytes() - load.machines() * NodeChecks.QEMU_BYTES;
+        return node.readiness().memoryBytes() - load.bytes() - load.machines() * MachineHost.QEMU_BYTES;
     }
 
     private List<String> others(GuestState guest, String home) {
@@ -124,7 +124,7 @@ final class SupposedPlacement {
         boolean hasLeft = without.stream().anyMatch(guest::mayRunOn);
         return !hasLeft
                 && !guest.replication().isPaused()
-                && !GuestFindings.lacksSnapshots(guest)
+                && !CopyFailures.lacksSnapshots(guest)
                 && others(guest, home).stream().noneMatch(guest.replicas()::containsKey);
     }
 
@@ -182,7 +182,7 @@ final class SupposedPlacement {
         if (without.contains(name)) {
             return name + " takes no guests";
         }
-        boolean isOnItsWay = firstReplica && !GuestFindings.keepsFailing(guest, name);
+        boolean isOnItsWay = firstReplica && !CopyFailures.keepsFailing(guest, name);
         if (!guest.replicas().containsKey(name) && !isOnItsWay) {
             return name + " holds no replica";
         }

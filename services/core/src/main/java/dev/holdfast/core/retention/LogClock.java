@@ -1,9 +1,9 @@
 package dev.holdfast.core.retention;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.state.Sorted;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

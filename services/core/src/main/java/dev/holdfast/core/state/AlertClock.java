@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

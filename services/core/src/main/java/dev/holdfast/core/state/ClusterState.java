@@ -1,12 +1,13 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Attention;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.sorted.Sorted;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

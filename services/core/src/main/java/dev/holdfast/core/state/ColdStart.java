@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.sorted.Sorted;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.sorted.SortedTree;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,8 @@
 package dev.holdfast.core.state;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.core.state;
 
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.reason.Reason;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,6 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.fence.NodeFencing;
-import dev.holdfast.core.fold.NodeEdit;
 import dev.holdfast.core.guard.WatchdogState;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.HostInterface;
@@ -15,6 +14,7 @@ import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.roles.RoleState;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -339,5 +339,10 @@ public record NodeState(
         NodeEdit edit = new NodeEdit(this);
         change.accept(edit);
         return edit.done();
+    }
+
+    /** Whether guests go to other nodes first. Not before the role has settled: a new controller is often not the last. */
+    public boolean leads() {
+        return roles() != null && roles().settled();
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.alert.Claim;
 import dev.holdfast.core.alert.Trouble;
-import dev.holdfast.core.fold.GuestEdit;
 import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;
@@ -11,6 +10,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,8 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.sorted.Sorted;
+import dev.holdfast.core.sorted.SortedTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.volume.CopyCheck;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.sorted.Sorted;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.probe.LifeSign;
+import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.holdfast.core.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.RestartPolicy;
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.HealthFacts;
@@ -11,6 +10,7 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.state.ClusterState;
 import java.time.Duration;
 import java.util.HashMap;

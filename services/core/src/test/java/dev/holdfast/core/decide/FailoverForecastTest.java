@@ -7,13 +7,13 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.NodeChecks;
@@ -39,7 +39,7 @@ class FailoverForecastTest {
     void eachOtherNodeIsNamedWithWhatItLacks() {
         runOnA(machine("shop", 4));
         reports("b", ROOMY, Map.of("shop", "has no bridge br1"));
-        reports("c", 2 * GIB + NodeChecks.QEMU_BYTES, Map.of());
+        reports("c", 2 * GIB + MachineHost.QEMU_BYTES, Map.of());
 
         assertThat(gaps())
                 .containsExactly("if a fails, shop cannot start: b has no bridge br1, c lacks 2 GiB of memory");

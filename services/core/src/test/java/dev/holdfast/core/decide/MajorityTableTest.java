@@ -2,6 +2,7 @@ package dev.holdfast.core.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.node.Majority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

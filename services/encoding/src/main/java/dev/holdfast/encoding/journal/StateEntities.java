@@ -1,11 +1,11 @@
 package dev.holdfast.encoding.journal;
 
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Progress;
-import dev.holdfast.core.state.Sorted;
 import dev.holdfast.encoding.StateKey;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.holdfast.node.broker;
 
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

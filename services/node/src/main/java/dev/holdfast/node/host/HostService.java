@@ -14,7 +14,7 @@ import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.host.lookup.NodeMemory;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.process.Poller;
-import dev.holdfast.recovery.NodeFacts;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
-import dev.holdfast.recovery.NodeFacts;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

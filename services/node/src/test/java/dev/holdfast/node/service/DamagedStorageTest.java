@@ -12,7 +12,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.Command;
-import dev.holdfast.recovery.GuestVolumes.Problem;
+import dev.holdfast.recovery.facts.GuestVolumes.Problem;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.storage.volume.Pause;

@@ -11,7 +11,7 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.recovery.GuestVolumes.Problem;
+import dev.holdfast.recovery.facts.GuestVolumes.Problem;
 import dev.holdfast.schemas.SchemaCatalogue;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;

@@ -7,7 +7,7 @@ import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.links.LinksClient;
 import dev.holdfast.cluster.security.AccessReport;
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.operations.local.FolderTrouble;
 import dev.holdfast.view.Failure;

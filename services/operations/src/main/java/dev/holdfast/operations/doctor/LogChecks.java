@@ -1,8 +1,6 @@
 package dev.holdfast.operations.doctor;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.guest.DurationText;
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
@@ -11,9 +9,11 @@ import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.state.ClusterState;

@@ -1,10 +1,10 @@
 package dev.holdfast.operations.doctor;
 
-import dev.holdfast.core.decide.placement.LiveMoves;
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -1,6 +1,6 @@
 package dev.holdfast.operations.doctor;
 
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;

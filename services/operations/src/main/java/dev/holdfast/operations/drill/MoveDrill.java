@@ -1,9 +1,9 @@
 package dev.holdfast.operations.drill;
 
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand.DrillGuest;
 import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;

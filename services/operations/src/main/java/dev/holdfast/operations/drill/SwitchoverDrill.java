@@ -1,7 +1,7 @@
 package dev.holdfast.operations.drill;
 
-import dev.holdfast.core.decide.placement.DrillRule;
-import dev.holdfast.core.decide.placement.LiveMoves;
+import dev.holdfast.core.decide.mirror.LiveMoves;
+import dev.holdfast.core.decide.verify.DrillRule;
 import dev.holdfast.core.guest.DrillPolicy;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;

@@ -1,6 +1,6 @@
 package dev.holdfast.operations.guest;
 
-import dev.holdfast.core.decide.placement.SeenRule;
+import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;

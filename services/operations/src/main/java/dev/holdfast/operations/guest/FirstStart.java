@@ -1,9 +1,9 @@
 package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.decide.StorageNames;
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -2,10 +2,10 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.decide.StorageNames;
 import dev.holdfast.core.decide.placement.GuestLinks;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;

@@ -1,8 +1,8 @@
 package dev.holdfast.operations.node;
 
 import dev.holdfast.core.decide.membership.Departure;
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.local.Waiting;

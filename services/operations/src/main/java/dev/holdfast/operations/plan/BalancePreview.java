@@ -1,6 +1,6 @@
 package dev.holdfast.operations.plan;
 
-import dev.holdfast.core.decide.placement.LoadBalance;
+import dev.holdfast.core.decide.balance.LoadBalance;
 import dev.holdfast.core.plan.BalancePolicy;
 import dev.holdfast.core.state.ClusterState;
 import java.util.ArrayList;

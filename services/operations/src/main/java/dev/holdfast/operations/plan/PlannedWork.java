@@ -1,6 +1,6 @@
 package dev.holdfast.operations.plan;
 
-import dev.holdfast.core.decide.placement.Corrections;
+import dev.holdfast.core.decide.balance.Corrections;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.PlainText;

@@ -4,7 +4,7 @@ import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.cluster.wire.Outcome;
 import dev.holdfast.cluster.wire.RequestClient;
-import dev.holdfast.core.decide.placement.SeenRule;
+import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
 import dev.holdfast.core.event.ClusterEvent.RecordRefused;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;

@@ -1,10 +1,10 @@
 package dev.holdfast.operations.restore;
 
 import dev.holdfast.backup.BackupException;
-import dev.holdfast.core.event.PlainReason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

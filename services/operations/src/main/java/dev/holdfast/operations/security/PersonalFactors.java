@@ -7,7 +7,7 @@ import dev.holdfast.cluster.factor.HeldFactor;
 import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.cluster.wire.FactorPeers;
 import dev.holdfast.cluster.wire.VoterFactors;
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.messaging.security.Person;

@@ -1,7 +1,7 @@
 package dev.holdfast.operations.security;
 
 import dev.holdfast.cluster.security.AuthorityFiles;
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.view.Failure;

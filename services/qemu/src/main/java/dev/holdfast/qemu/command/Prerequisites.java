@@ -4,7 +4,7 @@ import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.host.process.Account;
@@ -90,10 +90,10 @@ public final class Prerequisites {
 
     /** Refuses a machine for which too little is left. */
     public static void memory(long wanted, long available) throws Lack {
-        if (wanted + NodeChecks.QEMU_BYTES > available) {
+        if (wanted + MachineHost.QEMU_BYTES > available) {
             throw new Lack("has too little memory left",
                     "memory: the machine needs %s and QEMU some %s more, and this node has %s left: stop another guest, or give it less"
-                            .formatted(ByteSizeText.of(wanted), ByteSizeText.of(NodeChecks.QEMU_BYTES),
+                            .formatted(ByteSizeText.of(wanted), ByteSizeText.of(MachineHost.QEMU_BYTES),
                                     ByteSizeText.of(available >> 20 << 20)));
         }
     }

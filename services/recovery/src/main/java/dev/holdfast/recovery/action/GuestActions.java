@@ -12,7 +12,7 @@ import dev.holdfast.qemu.command.DriveChanges;
 import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
-import dev.holdfast.recovery.NodeFacts;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

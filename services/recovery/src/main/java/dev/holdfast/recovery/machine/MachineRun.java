@@ -8,7 +8,6 @@ import dev.holdfast.qemu.monitor.GuestAgent;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.Monitor;
 import dev.holdfast.qemu.monitor.QemuMessage;
-import dev.holdfast.recovery.StartedProgram;
 import dev.holdfast.recovery.probe.MachineSigns;
 import java.io.IOException;
 import java.nio.file.Files;

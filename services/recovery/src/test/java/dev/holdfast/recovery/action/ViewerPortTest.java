@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.security.PinnedTls;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.recovery.NodeFacts;
+import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package dev.holdfast.setup.drill;
 
-import dev.holdfast.core.decide.placement.DrillRule;
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.decide.verify.DrillRule;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;

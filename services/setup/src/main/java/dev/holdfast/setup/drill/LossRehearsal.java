@@ -1,7 +1,7 @@
 package dev.holdfast.setup.drill;
 
 import dev.holdfast.core.decide.membership.GapRules;
-import dev.holdfast.core.decide.placement.DrillRule;
+import dev.holdfast.core.decide.verify.DrillRule;
 import dev.holdfast.core.message.OperatorCommand.DrillNode;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.roles.VoterLoss;

@@ -1,6 +1,6 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.health.BeatClocks;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.overview.Overview;
 import dev.holdfast.view.read.LastBeats;

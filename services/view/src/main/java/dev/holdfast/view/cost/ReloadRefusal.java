@@ -1,6 +1,6 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import java.util.List;
 import java.util.Optional;

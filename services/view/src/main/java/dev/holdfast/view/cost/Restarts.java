@@ -1,6 +1,6 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.decide.placement.LiveMoves;
+import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdfast.view.cost;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.health.OnPromises;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;

@@ -2,13 +2,13 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.core.decide.placement.GuestLinks;
 import dev.holdfast.core.event.GuestEvent.GuestRecovered;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;

@@ -1,7 +1,5 @@
 package dev.holdfast.view.overview;
 
-import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.health.BeatClocks;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.HealthFacts;
@@ -9,7 +7,9 @@ import dev.holdfast.core.health.HealthFacts.Failure;
 import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.readiness.Protection;

@@ -2,8 +2,8 @@ package dev.holdfast.view.cost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.fold.NodeEdit;
 import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.state.NodeEdit;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.holdfast.lab.bench.decide;
 
-import dev.holdfast.core.decide.Majority;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;

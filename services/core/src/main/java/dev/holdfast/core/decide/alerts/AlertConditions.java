@@ -4,7 +4,6 @@ import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.alert.TroubleId;
 import dev.holdfast.core.alert.TroubleId.Kind;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.health.BackupFindings;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.DiskFindings;
@@ -16,7 +15,9 @@ import dev.holdfast.core.health.ScrubFindings;
 import dev.holdfast.core.health.SupervisionFindings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.RoomUse;
+import dev.holdfast.core.readiness.CopyFailures;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -324,7 +325,7 @@ final class AlertConditions {
                 Collections.rotate(of(disk), 1);
             }
         }
-        if (guest.replication().isPaused() || GuestFindings.lacksSnapshots(guest)) {
+        if (guest.replication().isPaused() || CopyFailures.lacksSnapshots(guest)) {
             add(own(Kind.REPLICATION, guest), AlertWords.replication(guest), USUAL);
             return;
         }
@@ -347,7 +348,7 @@ final class AlertConditions {
         TroubleId lost = new TroubleId(Kind.NODE, node);
         if (state.attention().trouble(lost).filter(Trouble::isOpen).isPresent()
                 && isJustBack(state.node(node))
-                && !GuestFindings.keepsFailing(guest, node)) {
+                && !CopyFailures.keepsFailing(guest, node)) {
             return lost;
         }
         return state.node(node).poolTrouble() == null ? new TroubleId(Kind.COPIES, node) : volumesOf(state.node(node));

@@ -3,9 +3,9 @@ package dev.holdfast.core.decide.alerts;
 import dev.holdfast.core.alert.AlertSilence;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.AttentionEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.AlertReport;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.Observation;
 import java.time.Duration;
 

@@ -2,11 +2,11 @@ package dev.holdfast.core.decide.backup;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.BackupEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.BackupObservation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;

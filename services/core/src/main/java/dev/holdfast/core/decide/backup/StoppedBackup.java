@@ -1,16 +1,16 @@
 package dev.holdfast.core.decide.backup;
 
 import dev.holdfast.core.backup.BackupWait;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.placement.Starts;
+import dev.holdfast.core.decide.start.Starts;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.BackupObservation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;

@@ -1,12 +1,10 @@
 package dev.holdfast.core.decide.fencing;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.FencingChangeRule;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.FenceEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
@@ -14,6 +12,8 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.fencing;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
@@ -8,6 +7,7 @@ import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;

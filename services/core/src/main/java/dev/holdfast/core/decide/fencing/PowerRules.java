@@ -2,12 +2,12 @@ package dev.holdfast.core.decide.fencing;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;

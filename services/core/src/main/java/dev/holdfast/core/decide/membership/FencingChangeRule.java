@@ -1,11 +1,11 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.fence.FencingSettingsRule;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.Violation;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;

@@ -2,13 +2,13 @@ package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.MeasuredGap;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.roles.GapState;
 import dev.holdfast.core.roles.VoterLoss;
 import dev.holdfast.core.state.ClusterState;

@@ -1,9 +1,9 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.GuestlessVoter;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.util.Objects;

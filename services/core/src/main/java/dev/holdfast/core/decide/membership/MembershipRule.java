@@ -1,8 +1,8 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;

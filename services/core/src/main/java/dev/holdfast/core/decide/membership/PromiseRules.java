@@ -1,13 +1,13 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.LastHeard;
 import dev.holdfast.core.state.Liveness;

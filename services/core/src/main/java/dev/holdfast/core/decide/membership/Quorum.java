@@ -1,15 +1,15 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.decide.Majority;
 import dev.holdfast.core.decide.Stage;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ColdStart;
 import dev.holdfast.core.state.Frozen;

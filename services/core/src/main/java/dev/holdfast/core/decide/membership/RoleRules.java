@@ -3,9 +3,9 @@ package dev.holdfast.core.decide.membership;
 import static dev.holdfast.core.decide.membership.RoleLayout.guests;
 
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.RoleEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.roles.LeadingRole;
 import dev.holdfast.core.roles.RoleMove;
 import dev.holdfast.core.state.NodeState;
@@ -37,11 +37,6 @@ public final class RoleRules {
         } else if (layout.leader() != null && layout.decider() != null) {
             begin(turn, layout, layout.leader(), layout.decider());
         }
-    }
-
-    /** Whether guests go to other nodes first. Not before the role has settled: a new controller is often not the last. */
-    public static boolean leads(NodeState node) {
-        return node.roles() != null && node.roles().settled();
     }
 
     private static void begin(Turn turn, RoleLayout layout, NodeState leader, NodeState decider) {

@@ -1,10 +1,10 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.node.TimingRule;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 
 /** A voter beats before its copy of the log has caught up. If another is taken away then, the log stands still. */

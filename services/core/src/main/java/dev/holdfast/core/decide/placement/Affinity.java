@@ -1,10 +1,10 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -68,7 +68,7 @@ public final class Affinity {
     }
 
     /** The strict rule that keeps it from the node; null for none. Whether it is moving makes no difference. */
-    static Reason refusal(ClusterState state, GuestState guest, String node) {
+    public static Reason refusal(ClusterState state, GuestState guest, String node) {
         Reason apart = refusalByApart(state, guest, node);
         if (apart != null || partners(state, guest, NodeRules::together).isEmpty()) {
             return apart;
@@ -138,7 +138,7 @@ public final class Affinity {
     }
 
     /** A guest that is about to start again where its volume is keeps that node from newcomers. */
-    static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
+    public static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
         for (GuestState other : partners(state, guest, NodeRules::apart)) {
             boolean isExpected = other.isWanted()
                     && !guest.hasNewestVolumeOn(node)
@@ -163,7 +163,7 @@ public final class Affinity {
     }
 
     /** Why the node does not take all of its group that are wanted; null if it does. */
-    static Reason refusalOfGroup(ClusterState state, GuestState guest, String node) {
+    public static Reason refusalOfGroup(ClusterState state, GuestState guest, String node) {
         long bytes = state.load(node).machineBytes();
         for (GuestState member :
                 group(state, guest).stream().filter(GuestState::isWanted).toList()) {
@@ -189,7 +189,7 @@ public final class Affinity {
             return Reason.of("no-replica", "%s holds no replica", node);
         }
         if (refusal == null && member.hasNewestVolumeOn(node) && member.isDamagedOn(node)) {
-            return DamageRules.cause(member, node);
+            return StorageFaults.cause(member, node);
         }
         if (refusal == null && member.lacks().containsKey(node)) {
             return Reason.of("node-lacks", "%s %s", node, member.lacks().get(node));
@@ -213,7 +213,7 @@ public final class Affinity {
     }
 
     /** The live nodes whose replica is much newer than the one on that node. */
-    static Stream<String> farAhead(ClusterState state, GuestState guest, String node) {
+    public static Stream<String> farAhead(ClusterState state, GuestState guest, String node) {
         Snapshot own = guest.replicas().get(node);
         return guest.replicas().keySet().stream()
                 .filter(other -> own != null
@@ -266,7 +266,7 @@ public final class Affinity {
                 .orElse(null);
     }
 
-    static Reason partnerElsewhere(GuestState partner) {
+    public static Reason partnerElsewhere(GuestState partner) {
         return Reason.of(
                 "partner-elsewhere", "it must run together with %s, which is on %s", partner.name(), place(partner));
     }

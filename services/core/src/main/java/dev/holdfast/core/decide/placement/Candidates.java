@@ -1,19 +1,19 @@
 package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.membership.RoleRules;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
-import dev.holdfast.core.state.Sorted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -59,7 +59,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
     }
 
     /** Candidates for a guest that has no data yet. */
-    static Candidates forNewGuest(ClusterState state, GuestState guest) {
+    public static Candidates forNewGuest(ClusterState state, GuestState guest) {
         List<String> targets = guest.spec().replication().targets();
         Collection<String> possible = targets.isEmpty() ? state.settings().nodes() : Sorted.set(targets);
         List<String> ranked = new ArrayList<>();
@@ -90,7 +90,7 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
      * The node to which a guest that runs goes back: one its owner prefers to where it is, that did not turn it away
      * before, and whose replica is of the present run, so that little is left to send. Null for none.
      */
-    static String preferredTo(ClusterState state, GuestState guest, Runner runner) {
+    public static String preferredTo(ClusterState state, GuestState guest, Runner runner) {
         List<String> preferred = guest.spec().nodes().preferred();
         int here = preferred.indexOf(runner.node());
         return preferred.subList(0, here < 0 ? preferred.size() : here).stream()
@@ -136,11 +136,11 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
      */
     public static Reason refusalToStay(ClusterState state, GuestState guest, String name) {
         Reason refusal = refusalApartFromPool(state, guest, name);
-        return refusal != null || !Pools.isFaulted(state.node(name)) ? refusal : refusalByPool(state.node(name));
+        return refusal != null || !StorageFaults.isFaulted(state.node(name)) ? refusal : refusalByPool(state.node(name));
     }
 
     /** Whether only the node's pool keeps the guest from it. */
-    static boolean isRefusedByPool(ClusterState state, GuestState guest, String name) {
+    public static boolean isRefusedByPool(ClusterState state, GuestState guest, String name) {
         return refusalApartFromPool(state, guest, name) == null && refusalByPool(state.node(name)) != null;
     }
 
@@ -226,24 +226,30 @@ public record Candidates(List<String> ranked, ClusterSettings settings, Function
 
     /** @param load how many guests a node has */
     static Comparator<String> byPreference(ClusterState state, GuestState guest, ToLongFunction<String> load) {
-        ToDoubleFunction<String> share = node -> LoadBalance.share(state, node, state.load(node).demand().plus(guest.demand()));
+        ToDoubleFunction<String> share = node -> share(state, node, state.load(node).demand().plus(guest.demand()));
         return Comparator.<String>comparingInt(node -> rankOf(guest, node))
                 .thenComparingInt(node -> Affinity.brokenPreferences(state, guest, node))
                 .thenComparing(node -> share.applyAsDouble(node) > CROWDED)
-                .thenComparing(node -> RoleRules.leads(state.node(node)))
+                .thenComparing(node -> state.node(node).leads())
                 .thenComparingDouble(node -> guest.demand().equals(Usage.NONE) ? 0 : share.applyAsDouble(node))
                 .thenComparingLong(load)
                 .thenComparingInt(state::positionOf);
     }
 
     /** Its place in {@code nodes.preferred}; all others come last. */
-    static int rankOf(GuestState guest, String node) {
+    public static int rankOf(GuestState guest, String node) {
         List<String> preferred = guest.spec().nodes().preferred();
         return preferred.contains(node) ? preferred.indexOf(node) : preferred.size();
     }
 
     /** Whether it may run there, or is on its way. */
-    static boolean takesRoomOn(GuestState guest, String node) {
+    public static boolean takesRoomOn(GuestState guest, String node) {
         return guest.mayRunOn(node) || node.equals(guest.destination());
+    }
+
+    /** What that takes of the node, where 1 is all; 0 while its size is not known. */
+    public static double share(ClusterState state, String node, Usage demand) {
+        HostState host = state.plans().hosts().get(node);
+        return host == null ? 0 : demand.shareOf(host.facts().capacity());
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.GuestNetwork;
 import dev.holdfast.core.guest.GuestSpec;
@@ -12,6 +11,7 @@ import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Move;
@@ -60,7 +60,7 @@ public final class GuestLinks {
     }
 
     /** A running guest leaves an interface that is down, if another node has a steady link and a replica. */
-    static boolean leave(Turn turn, GuestState guest, Runner runner) {
+    public static boolean leave(Turn turn, GuestState guest, Runner runner) {
         ClusterState state = turn.state();
         if (!isFreshBeat(turn, runner) || !isDown(guest.spec(), state.node(runner.node())) || state.isHalted()) {
             return false;
@@ -77,7 +77,7 @@ public final class GuestLinks {
      * A live node with a newer replica than the best candidate's, whose link may be back in a moment: it has just dropped, or the
      * candidate's has just returned. Both states end within seconds.
      */
-    static Optional<String> awaited(ClusterState state, GuestState guest, String best) {
+    public static Optional<String> awaited(ClusterState state, GuestState guest, String best) {
         GuestSpec spec = guest.spec();
         if (spec.network() == null && spec.machine() == null) {
             return Optional.empty();

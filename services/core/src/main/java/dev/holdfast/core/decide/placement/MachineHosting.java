@@ -1,16 +1,16 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 
 /** Whether a node can run a guest that is a virtual machine, by what its beats say that it has. */
-final class MachineHosting {
+public final class MachineHosting {
 
     private MachineHosting() {}
 
@@ -32,7 +32,7 @@ final class MachineHosting {
      * Whether machines that are stopped for a move, and have no destination yet, may take the memory that this one needs on
      * the node. It then runs on until they have one.
      */
-    static boolean mayLoseItsRoom(ClusterState state, GuestState guest, String node) {
+    public static boolean mayLoseItsRoom(ClusterState state, GuestState guest, String node) {
         MachineHost host = state.node(node).host();
         if (!state.hasRules(RulesVersion.V3) || guest.spec().machine() == null || host == null) {
             return false;

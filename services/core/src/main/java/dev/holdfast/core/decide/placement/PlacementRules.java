@@ -1,10 +1,8 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.membership.RoleRules;
-import dev.holdfast.core.event.Reason;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.NodeState;
 import java.util.Comparator;
 import java.util.function.ToLongFunction;
 
@@ -38,10 +36,5 @@ public final class PlacementRules {
                         ? -guest.replicas().get(node).epoch()
                         : 0)
                 .thenComparing(Candidates.byPreference(state, guest, load));
-    }
-
-    /** Whether the loss of the node would hold up the log for a moment. */
-    public static boolean leads(NodeState node) {
-        return RoleRules.leads(node);
     }
 }

@@ -1,18 +1,18 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.NodeReadiness;
-import dev.holdfast.core.readiness.NodeChecks;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LastWriter;
@@ -73,7 +73,7 @@ public final class ReadinessRules {
     }
 
     /** Takes the guest from a live last writer that could not start it, without loss, to a node that was not tried. */
-    static boolean leave(Turn turn, GuestState guest, NodeState writer) {
+    public static boolean leave(Turn turn, GuestState guest, NodeState writer) {
         List<String> passedOver = guest.supervised().passedOver();
         if (!passedOver.contains(writer.name())) {
             return false;
@@ -130,7 +130,7 @@ public final class ReadinessRules {
     }
 
     /** What the node lacks to start the guest; null for nothing that is known. */
-    static Reason lack(ClusterState state, GuestState guest, String node) {
+    public static Reason lack(ClusterState state, GuestState guest, String node) {
         String lacks = guest.lacks().get(node);
         if (lacks != null) {
             return Reason.of("node-lacks", "%s %s", node, lacks);
@@ -141,7 +141,7 @@ public final class ReadinessRules {
         }
         long missing = state.load(node).machineBytes()
                 + guest.machineBytes()
-                + NodeChecks.QEMU_BYTES
+                + MachineHost.QEMU_BYTES
                 - readiness.memoryBytes();
         return missing > 0
                 ? Reason.of("memory-missing", "%s lacks %s of memory", node, ByteSizeText.of(missing))

@@ -1,7 +1,7 @@
 package dev.holdfast.core.decide.placement;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;

@@ -2,14 +2,14 @@ package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.placement.Corrections;
-import dev.holdfast.core.decide.placement.LoadBalance;
+import dev.holdfast.core.decide.balance.Corrections;
+import dev.holdfast.core.decide.balance.LoadBalance;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.plan.BalancePolicy;
 import dev.holdfast.core.plan.Balancing;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Move;
 import java.time.Duration;

@@ -1,18 +1,18 @@
 package dev.holdfast.core.decide.plan;
 
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.PlanFold;
 import dev.holdfast.core.message.HostReport;
+import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;

@@ -1,16 +1,16 @@
 package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.placement.ActionRules;
+import dev.holdfast.core.decide.snapshot.ActionRules;
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.IsoAction;
 import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.plan.IsoImage;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;

@@ -1,15 +1,15 @@
 package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.Majority;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.placement.Corrections;
+import dev.holdfast.core.decide.balance.Corrections;
 import dev.holdfast.core.event.Event;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;

@@ -1,14 +1,12 @@
 package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.balance.Corrections;
 import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.decide.membership.NodeCommands;
 import dev.holdfast.core.decide.membership.VoterSync;
-import dev.holdfast.core.decide.placement.Corrections;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.RequestedState;
@@ -16,9 +14,11 @@ import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.RollingReboot.Stage;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

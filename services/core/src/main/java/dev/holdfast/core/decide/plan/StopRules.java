@@ -2,15 +2,15 @@ package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.placement.Starts;
+import dev.holdfast.core.decide.start.Starts;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.ClusterStop.Stage;
 import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

@@ -2,15 +2,15 @@ package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.membership.NodeCommands;
-import dev.holdfast.core.decide.placement.GuestOrdering;
+import dev.holdfast.core.decide.order.GuestOrdering;
 import dev.holdfast.core.event.PlanEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.UpsStatus;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;

@@ -2,9 +2,9 @@ package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;

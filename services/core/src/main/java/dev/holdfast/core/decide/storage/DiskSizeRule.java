@@ -1,9 +1,9 @@
 package dev.holdfast.core.decide.storage;
 
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestState;
 import java.util.Objects;
 

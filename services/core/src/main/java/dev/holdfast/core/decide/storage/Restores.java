@@ -1,12 +1,12 @@
 package dev.holdfast.core.decide.storage;
 
 import dev.holdfast.core.decide.Answer;
-import dev.holdfast.core.decide.StoredText;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.event.Reason;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.OperatorCommand.ReplaceVolume;
+import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.VolumeReplacement;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.decide.BackedUpCluster;
 import dev.holdfast.core.decide.Cluster;
-import dev.holdfast.core.decide.placement.DataLoss;
+import dev.holdfast.core.decide.replica.DataLoss;
 import dev.holdfast.core.event.BackupEvent.BackupFiled;
 import dev.holdfast.core.event.BackupEvent.BackupRequestGivenUp;
 import dev.holdfast.core.event.GuestEvent;

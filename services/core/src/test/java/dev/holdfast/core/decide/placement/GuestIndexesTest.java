@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.RandomWorld;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.start.Agenda;
+import dev.holdfast.core.decide.start.NextStep;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
-import dev.holdfast.core.decide.placement.DataLoss;
+import dev.holdfast.core.decide.replica.DataLoss;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.GuestReport;
