@@ -16,7 +16,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency>
-      <!-- The AsyncAPI document is written and read by tests. -->
+      <!-- A test reads the AsyncAPI document as YAML. -->
       <groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>test</scope>
     </dependency>
   </dependencies>

@@ -7,9 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.avro.Schema;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /**
  * docs/asyncapi.yaml: a cluster's topics for whoever comes from outside, in AsyncAPI 3. What a client needs is in this one
@@ -38,15 +35,9 @@ final class AsyncApiDocument {
         this.version = version;
     }
 
+    /** JSON on one line, which is YAML too. Indented, it has 20,000 lines. */
     String yaml() {
-        DumpSettings settings = DumpSettings.builder()
-                .setDefaultFlowStyle(FlowStyle.BLOCK)
-                .setIndicatorIndent(2)
-                .setIndentWithIndicator(true)
-                .setWidth(120)
-                .build();
-        return "# Made from the schemas and the catalogue of topics by:  " + ContractDocumentsTest.RENEW + "\n"
-                + new Dump(settings).dumpToString(document());
+        return JSON.valueToTree(document()) + "\n";
     }
 
     private Map<String, Object> document() {
