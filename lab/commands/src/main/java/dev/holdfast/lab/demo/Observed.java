@@ -4,7 +4,9 @@ import dev.holdfast.audit.replay.ReplayResult;
 import dev.holdfast.lab.evidence.DoubleRunReport;
 import dev.holdfast.lab.load.Gap;
 import dev.holdfast.view.output.Span;
+import dev.holdfast.view.output.Wording;
 import dev.holdfast.view.read.Occurrence.Decided;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,7 +54,7 @@ record Observed(
         narrator.say("Result of run " + result.run() + ": " + victim + " pulled by "
                 + result.how().name().toLowerCase(Locale.ROOT) + ", profile " + result.profile());
         gap.ifPresentOrElse(seen -> printOutage(narrator, seen), () -> line(narrator, "outage", "none"));
-        line(narrator, "data lost", loss(result));
+        printLoss(narrator, result);
         line(narrator, "double runs", result.doubleRuns() + ", by the evidence of " + evidence.runs() + " guest processes");
         line(narrator, "false fences", String.valueOf(result.falseFencings()));
         line(narrator, "replay", replay.mismatches() + " mismatches in " + replay.decisions() + " decisions");
@@ -73,13 +75,18 @@ record Observed(
         }
     }
 
-    private String loss(RunResult result) {
+    /** The seconds come first: the share of the rows only says how short the run was. */
+    private void printLoss(Narrator narrator, RunResult result) {
         if (result.rowsLost() == null) {
-            return "unknown";
+            line(narrator, "data lost", "unknown");
+        } else if (result.rowsLost() == 0 || result.dataLossWindowMs() == null || result.verdict() != Verdict.PASS) {
+            line(narrator, "data lost", result.rowsLost() + " of " + result.rowsAcknowledged() + " acknowledged rows");
+        } else {
+            line(narrator, "data lost", "the last " + Span.of(Duration.ofMillis(result.dataLossWindowMs())) + ": "
+                    + result.rowsLost() + " rows, written after the last snapshot (one every " + Span.of(result.interval()) + ")");
+            line(narrator, "", "These rows are still on the disk of " + victim + ", which keeps them in a branch when it returns.");
+            line(narrator, "", Wording.here("A mirrored VM loses no acknowledged row: ./holdfast demo --guest vm --synchronous"));
         }
-        boolean isInWindow = result.rowsLost() > 0 && result.dataLossWindowMs() != null && result.verdict() == Verdict.PASS;
-        return result.rowsLost() + " of " + result.rowsAcknowledged() + " acknowledged rows"
-                + (isInWindow ? ", all written after the last snapshot (one every " + Span.of(result.interval()) + ")" : "");
     }
 
     private static void line(Narrator narrator, String what, String value) {
