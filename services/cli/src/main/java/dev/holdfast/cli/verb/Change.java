@@ -1,6 +1,7 @@
 package dev.holdfast.cli.verb;
 
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.operations.guest.NextStart;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
@@ -59,7 +60,7 @@ public final class Change {
     public static int show(Screen screen, Operator.Answer answer, List<String> atNextStart) {
         Fields fields = fields(answer);
         if (!atNextStart.isEmpty()) {
-            fields.and("atNextStart", atNextStart);
+            fields.and("atNextStart", NextStart.withOneMachine(atNextStart));
         }
         if (answer.accepted() || screen.isJson()) {
             screen.result(PlainText.line(answer.text()) + (atNextStart.isEmpty()

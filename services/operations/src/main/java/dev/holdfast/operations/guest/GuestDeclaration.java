@@ -29,7 +29,7 @@ public record GuestDeclaration(OperationContext context) {
     /**
      * What the cluster says to the specification.
      *
-     * @param atNextStart the fields that a running guest takes on only later
+     * @param atNextStart the keys that a running guest takes on only later
      */
     public record Result(Operator.Answer answer, List<String> atNextStart) {}
 

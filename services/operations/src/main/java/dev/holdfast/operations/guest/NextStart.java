@@ -24,12 +24,7 @@ public final class NextStart {
 
     private NextStart() {}
 
-    /** The changes that wait for the next start, those of a machine as one; none if the guest does not run. */
-    public static List<String> of(GuestState known, GuestSpec changed) {
-        return withOneMachine(keys(known, changed));
-    }
-
-    /** The same with each key of a machine; of its lists only their names. */
+    /** The changes that wait for the next start, of a machine's lists only their names; none if the guest does not run. */
     static List<String> keys(GuestState known, GuestSpec changed) {
         if (known.runners().isEmpty()) {
             return List.of();
@@ -47,7 +42,8 @@ public final class NextStart {
         return withOneMachine(keysBetween(running, changed));
     }
 
-    private static List<String> withOneMachine(List<String> keys) {
+    /** As JSON has always named them: all keys of a machine as one. */
+    public static List<String> withOneMachine(List<String> keys) {
         return keys.stream().map(key -> key.startsWith("machine.") ? "machine" : key).distinct().toList();
     }
 

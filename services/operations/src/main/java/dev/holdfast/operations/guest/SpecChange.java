@@ -41,7 +41,7 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
             warnOfAccount();
             resized().forEach(disk -> context.say(growth(disk, new StateReader(context.access()), context.patience())));
         }
-        return new GuestDeclaration.Result(answer, NextStart.of(known, changed));
+        return new GuestDeclaration.Result(answer, NextStart.keys(known, changed));
     }
 
     static void requireStorage(GuestSpec before, GuestSpec changed, VolumeKind kept) {

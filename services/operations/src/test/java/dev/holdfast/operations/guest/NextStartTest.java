@@ -14,6 +14,7 @@ import dev.holdfast.schemas.FieldProperties.TakesEffect;
 import dev.holdfast.spec.GuestKey;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.view.Failure;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,9 +53,9 @@ class NextStartTest {
     @CsvSource({
         "machine.disks.0.size=2GiB, ''",
         "machine.disks.1.size=2GiB, ''",
-        "machine.disks.1.bus=sata, machine",
-        "machine.network.0.model=e1000, machine",
-        "machine.agent=true probe.kind=agent, machine probe",
+        "machine.disks.1.bus=sata, machine.disks",
+        "machine.network.0.model=e1000, machine.network",
+        "machine.agent=true probe.kind=agent, machine.agent probe",
         "nodes.allowed=[a], ''",
         "nodes.allowed=[b], nodes.allowed",
         "restart.retryError=none, ''",
@@ -69,7 +70,13 @@ class NextStartTest {
         SpecEdit edit = new SpecEdit(MACHINE);
         Stream.of(assignments.split(" ")).forEach(edit::set);
 
-        assertThat(String.join(" ", NextStart.of(running, edit.done()))).isEqualTo(later);
+        assertThat(String.join(" ", NextStart.keys(running, edit.done()))).isEqualTo(later);
+    }
+
+    @Test
+    void forProgramsAllKeysOfAMachineAreOne() {
+        assertThat(NextStart.withOneMachine(List.of("machine.cpus", "probe", "machine.memory")))
+                .containsExactly("machine", "probe");
     }
 
     @ParameterizedTest
