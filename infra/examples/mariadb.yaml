@@ -1,6 +1,6 @@
 # MariaDB as Debian and Ubuntu install it. The package is on every node that may run it, and its own service is off there:
 #   apt install mariadb-server && systemctl disable --now mariadb && systemctl mask mariadb
-# Bring a database that you have: docs/databases.md. Everything left out has the default that guest.yaml shows.
+# Bring a database that you have: docs/machines.md#import-a-database. Everything left out has the default that guest.yaml shows.
 name: mariadb
 
 # The account has the same number on every node: './holdfast doctor' looks.

@@ -1,6 +1,6 @@
 # PostgreSQL as Debian and Ubuntu install it. The package is on every node that may run it, and its own service is off there:
 #   apt install postgresql && systemctl disable --now postgresql && systemctl mask postgresql
-# Bring a database that you have: docs/databases.md. Everything left out has the default that guest.yaml shows.
+# Bring a database that you have: docs/machines.md#import-a-database. Everything left out has the default that guest.yaml shows.
 name: postgres
 
 # It refuses to run as root. The account has the same number on every node: './holdfast doctor' looks.

@@ -1,4 +1,4 @@
-# The clusters that 'holdfast console --sites sites.yaml' shows on one page; at most 20. See docs/sites.md.
+# The clusters that 'holdfast console --sites sites.yaml' shows on one page; at most 20. See docs/console.md#all-sites-on-one-page.
 # Paths are relative to this file.
 sites:
   # A folder with a copy of the site's cluster.yaml. With access control it also holds security/authority.pem

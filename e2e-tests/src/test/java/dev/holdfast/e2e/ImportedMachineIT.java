@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Machines in the formats of others are imported as docs/import.md says, and boot. The tag long repeats it with Debian 13. */
+/** Machines in the formats of others are imported as docs/machines.md#import says, and boot. The tag long repeats it with Debian 13. */
 @Order(102)
 @Tag("long")
 @Tag("release")

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The steps of docs/watchdog.md on a cluster that was installed from the package. Node a has a simulated device. A real one is too slow
+ * The steps of docs/fencing.md#the-watchdog-device on a cluster that was installed from the package.
+ * Node a has a simulated device. A real one is too slow
  * for a whole node here: the guard's WatchdogDeviceIT has it in an emulated machine.
  */
 @Tag("release")

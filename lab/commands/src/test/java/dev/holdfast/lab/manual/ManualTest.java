@@ -24,47 +24,6 @@ class ManualTest {
     /** Generated from the commands' help: its code blocks hold synopses, which are no command lines. */
     private static final String REFERENCE = "commands.md";
 
-    /** The table of contents, and the pages that only lead on, for messages and units that name them. */
-    private static final List<String> POINTERS = List.of(
-            "README.md", "console-access.md", "databases.md", "disaster.md", "import.md", "sites.md", "watchdog.md");
-
-    /** People have links to these sections of operations.md. */
-    private static final String HEADINGS_OF_OPERATIONS = """
-            Operating Holdfast
-            What runs on a node
-            Each service by itself
-            Machines
-            Who may do what
-            Addresses of guests
-            Accounts and limits of guests
-            Files of a node
-            How long the log is kept
-            A node that comes back with an older disk
-            A disk that hangs or is too slow
-            Volumes on ZFS
-            Replication between machines
-            Profiles
-            Changing the timing of a running cluster
-            Restarting machines one by one
-            Upgrading
-            With a schema registry
-            Clients in other languages
-            Looking a cluster over
-            What you may see
-            The pool of a node
-            Stopping nodes, and leaving guests alone
-            After a power cut
-            When a machine is lost
-            More machines
-            Copies
-            Monitoring
-            After a failover
-            Limits of this release
-            Looking back
-            Drills
-            Under other settings
-            """;
-
     @Test
     void everyCommandInACodeBlockParses() throws IOException {
         CommandLine holdfast = Holdfast.commandLine();
@@ -110,15 +69,9 @@ class ManualTest {
     void everyPageIsInTheTableOfContents() throws IOException {
         Pattern row = Pattern.compile("^\\|.*?]\\(([\\w-]+\\.md)\\)", Pattern.MULTILINE);
 
-        assertThat(docs().stream().map(Page::name).filter(name -> !POINTERS.contains(name)))
+        assertThat(docs().stream().map(Page::name).filter(name -> !name.equals("README.md")))
                 .containsExactlyInAnyOrderElementsOf(
                         Page.read(ROOT.resolve("docs/README.md")).found(row));
-    }
-
-    @Test
-    void theOperationsPageKeepsItsHeadings() {
-        assertThat(Page.read(ROOT.resolve("docs/operations.md")).headings())
-                .containsAll(HEADINGS_OF_OPERATIONS.lines().toList());
     }
 
     @Test
@@ -174,7 +127,7 @@ class ManualTest {
 
     private static Path root() {
         Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("docs/operations.md"))) {
+        while (!Files.exists(folder.resolve("docs/concepts.md"))) {
             folder = folder.getParent();
         }
         return folder;

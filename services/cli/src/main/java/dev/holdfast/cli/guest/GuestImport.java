@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Import a virtual machine or the data folder of a database as a guest.",
             "Copies the data to one node on this host and writes the guest's file. Stop the source first. It is never changed. "
-                    + "See docs/import.md.",
+                    + "See docs/machines.md#import.",
         },
         footer = {
             "  ./holdfast guest import shop.ova --check                           only show what would be imported",

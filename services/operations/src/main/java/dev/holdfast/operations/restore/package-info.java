@@ -1,2 +1,2 @@
-/** Gets guests and files back from backups. See docs/restoring.md and docs/disaster.md. */
+/** Gets guests and files back from backups. See docs/restoring.md. */
 package dev.holdfast.operations.restore;
