@@ -76,6 +76,7 @@
     <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.15</greenmail.version>
+    <cyclonedx.version>12.2.0</cyclonedx.version>
     <axe.version>4.11.1</axe.version>
     <junit.version>6.1.3</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -174,6 +175,9 @@
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-sql-avro-confluent-registry</artifactId><version>${flink-registry.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
+      <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${cyclonedx.version}</version></dependency>
+      <!-- The version that CycloneDX is built for. Micronaut's list would put in a later one, with another API. -->
+      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.1</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency>
         <groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope>

@@ -9,7 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdfast-debian</artifactId>
-  <packaging>pom</packaging>
   <name>Holdfast: Debian package</name>
   <description>The packages: holdfast, with command line, unit and manual, and holdfast-lab. Built without Debian's tools.</description>
 
@@ -21,11 +20,18 @@
     <jlink>jlink</jlink>
     <runtime>${project.build.directory}/runtime</runtime>
     <laboratory>holdfast-lab-*,holdfast-simulator-*</laboratory>
+    <doc>/usr/share/doc/holdfast</doc>
   </properties>
 
   <dependencies>
     <!-- So that its folder of libraries is there. -->
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId></dependency>
+    <dependency>
+      <!-- Optional, so that it stays off the class path of the nodes in e2e-tests. Its Maven plugin does not run offline. -->
+      <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><optional>true</optional>
+    </dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -66,14 +72,38 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>notices-and-changelog</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${jdeb.skip}</skip>
+              <executable>${java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>dev.holdfast.debian.DocumentsMain</argument>
+                <argument>${project.version}</argument>
+                <argument>${jar.suffix}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <skip>${jdeb.skip}</skip>
+          <systemPropertyVariables><release>${project.version}</release></systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <configuration>
           <snapshotExpand>false</snapshotExpand>
-          <skipPOMs>false</skipPOMs>
           <attach>false</attach>
           <dataSet>
             <data>
@@ -98,12 +128,12 @@
               <src>${project.basedir}/../examples</src>
               <excludes>__pycache__/**</excludes>
               <type>directory</type>
-              <mapper><type>perm</type><prefix>/usr/share/doc/holdfast/examples</prefix></mapper>
+              <mapper><type>perm</type><prefix>${doc}/examples</prefix></mapper>
             </data>
             <data>
               <src>${project.basedir}/../../docs</src>
               <type>directory</type>
-              <mapper><type>perm</type><prefix>/usr/share/doc/holdfast</prefix></mapper>
+              <mapper><type>perm</type><prefix>${doc}</prefix></mapper>
             </data>
             <data>
               <src>${project.build.directory}/share</src>
@@ -116,6 +146,16 @@
               <type>file</type>
               <conffile>true</conffile>
             </data>
+            <data><type>file</type><src>${project.basedir}/copyright</src><dst>${doc}/copyright</dst></data>
+            <data><type>file</type><src>${project.build.directory}/changelog.gz</src><dst>${doc}/changelog.gz</dst></data>
+            <!-- Pages of earlier releases, which their messages and units name. -->
+            <data><type>link</type><linkName>${doc}/console-access.md</linkName><linkTarget>console.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/databases.md</linkName><linkTarget>guests.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/disaster.md</linkName><linkTarget>restoring.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/import.md</linkName><linkTarget>machines.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/operations.md</linkName><linkTarget>README.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/sites.md</linkName><linkTarget>console.md</linkTarget></data>
+            <data><type>link</type><linkName>${doc}/watchdog.md</linkName><linkTarget>fencing.md</linkTarget></data>
           </dataSet>
         </configuration>
         <executions>
@@ -126,6 +166,13 @@
             <configuration>
               <controlDir>${project.basedir}/control</controlDir>
               <deb>${project.build.directory}/holdfast.deb</deb>
+              <dataSet combine.children="append">
+                <data>
+                  <src>${project.build.directory}/notices-all</src>
+                  <type>directory</type>
+                  <mapper><type>perm</type><prefix>${doc}</prefix></mapper>
+                </data>
+              </dataSet>
             </configuration>
           </execution>
           <execution>
@@ -148,6 +195,8 @@
                   <type>directory</type>
                   <mapper><type>perm</type><prefix>/usr/lib/holdfast/scenarios</prefix></mapper>
                 </data>
+                <data><type>file</type><src>${project.basedir}/copyright</src><dst>${doc}-lab/copyright</dst></data>
+                <data><type>file</type><src>${project.build.directory}/changelog.gz</src><dst>${doc}-lab/changelog.gz</dst></data>
               </dataSet>
             </configuration>
           </execution>
@@ -221,6 +270,16 @@
                   <controlDir>${project.basedir}/control-amd64</controlDir>
                   <deb>${project.build.directory}/holdfast_amd64.deb</deb>
                   <dataSet combine.children="append">
+                    <data>
+                      <src>${project.build.directory}/notices-amd64</src>
+                      <type>directory</type>
+                      <mapper><type>perm</type><prefix>${doc}</prefix></mapper>
+                    </data>
+                    <data>
+                      <src>${project.basedir}/lintian-overrides-amd64</src>
+                      <dst>/usr/share/lintian/overrides/holdfast</dst>
+                      <type>file</type>
+                    </data>
                     <data>
                       <src>${runtime}</src>
                       <type>directory</type>

@@ -66,6 +66,17 @@
               <outputDirectory>${launcher.libraries}</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- The same libraries, for the notices of the packages. -->
+            <id>list-of-libraries</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>dev.holdfast</excludeGroupIds>
+              <outputFile>${project.build.directory}/libraries.classpath</outputFile>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -62,7 +62,8 @@ class PackageIT {
 
         assertThat(in("dpkg", "-L", "holdfast"))
                 .contains("/usr/share/man/man1/holdfast-guest-add.1.gz", "/usr/share/bash-completion/completions/holdfast",
-                        "/usr/share/doc/holdfast/getting-started.md", "/usr/share/doc/holdfast/architecture.svg")
+                        "/usr/share/doc/holdfast/getting-started.md", "/usr/share/doc/holdfast/architecture.svg",
+                        "/usr/share/doc/holdfast/notices.txt", "/usr/share/doc/holdfast/operations.md")
                 .doesNotContain("holdfast-lab-", "holdfast-simulator");
         assertThat(in("sh", "-c", "holdfast demo --profile fast; test $? = 2")).contains("apt install ./holdfast-lab.deb");
 
