@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends each message from a short-lived JVM. The node's own JVM cannot do it: it resolves names from its hosts file
- * only, so it would find no mail server. A process can also be killed when its time is up, wherever it waits.
+ * only, so it would find no mail server. A process can also be killed when its time is up, wherever it waits. And
+ * the mail library keeps a server's answer in memory without a limit, while a node ends when its heap is full.
  */
 public final class SenderProcess implements Sender {
 

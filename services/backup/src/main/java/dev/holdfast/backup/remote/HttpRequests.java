@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Asks one server, with one connection for each request. Java's own clients cannot be told a host's address, and in a node they do not
- * find it: see {@link HostLookup}.
+ * find it: see {@link HostLookup}. They also try only the first address of a name, while restic tries each.
  */
 final class HttpRequests {
 
