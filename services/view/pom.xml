@@ -16,6 +16,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-audit</artifactId></dependency>
     <!-- Only the streaming writer: -o json needs no binding, and the command line should start fast. Kafka's own version. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
@@ -23,6 +24,20 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- A template becomes a class in the package that its folder names, beside the words that it prints. -->
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-maven-plugin</artifactId>
+        <configuration>
+          <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+          <packageName>dev.holdfast.view</packageName>
+          <contentType>Html</contentType>
+          <trimControlStructures>true</trimControlStructures>
+        </configuration>
+        <executions>
+          <execution><phase>generate-sources</phase><goals><goal>generate</goal></goals></execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Other modules' tests read this journal, and use this browser. -->
         <groupId>org.apache.maven.plugins</groupId>

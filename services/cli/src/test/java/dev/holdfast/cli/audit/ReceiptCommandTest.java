@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.cli.Holdfast;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.journal.Outages;
-import dev.holdfast.view.receipt.ReceiptPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -129,11 +128,6 @@ class ReceiptCommandTest {
         assertThat(Files.readString(page)).startsWith("<!doctype html>").endsWith("</html>\n")
                 .doesNotContain("<script", "http://", "https://", "null");
         assertThat(err.toString()).contains("written to " + page);
-    }
-
-    @Test
-    void aNameCannotBecomeMarkup() {
-        assertThat(ReceiptPage.escaped("<b onclick='x'>\"&\u0007")).isEqualTo("&lt;b onclick=&#39;x&#39;&gt;&quot;&amp; ");
     }
 
     /** Of the failover. */
