@@ -32,6 +32,10 @@ final class Transcript {
 
         /** A report says more on a busy host: only the words that name the cluster are compared. */
         private String compared() {
+            if (command.equals("holdfast guest list")) {
+                // Any node may be the mirror, so the replicas come in any order.
+                return shown.replaceAll("(?<=0 ms) .*in sync.*", "…in sync");
+            }
             return command.matches("holdfast (status|receipt).*")
                     ? shown.lines().filter(line -> line.matches(".*[Cc]luster \\w+:.*")).findFirst().orElseThrow().split(",")[0]
                     : shown;
