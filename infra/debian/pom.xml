@@ -27,7 +27,7 @@
     <!-- So that its folder of libraries is there. -->
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-lab</artifactId></dependency>
     <dependency>
-      <!-- Optional, so that it stays off the class path of the nodes in e2e-tests. Its Maven plugin does not run offline. -->
+      <!-- Optional, so that it stays off the class path of the nodes in e2e-tests. -->
       <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><optional>true</optional>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
