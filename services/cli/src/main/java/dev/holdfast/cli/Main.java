@@ -3,9 +3,13 @@ package dev.holdfast.cli;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
+import java.util.Set;
 
 /** The command line's process. */
 public final class Main {
+
+    /** Nothing in these logs for people, and setting Logback up would take a good part of their time. */
+    private static final Set<String> WITHOUT_LOG = Set.of("status", "doctor", "guests", "replicas", "events", "why");
 
     private Main() {}
 
@@ -13,6 +17,10 @@ public final class Main {
         // Before anything logs: what Kafka's clients have to say while a broker is away is not for the user's terminal.
         if (System.getProperty("logback.configurationFile") == null) {
             System.setProperty("logback.configurationFile", "holdfast-cli-logback.xml");
+            if (args.length > 0 && WITHOUT_LOG.contains(args[0]) && System.getenv("HOLDFAST_LOG") == null) {
+                System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+                System.setProperty("slf4j.internal.verbosity", "WARN");
+            }
         }
         // Two clusters' nodes may have the same names, one after the other, in one process.
         Security.setProperty("networkaddress.cache.ttl", "0");

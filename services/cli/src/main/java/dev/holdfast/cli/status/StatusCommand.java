@@ -9,6 +9,7 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.PlainText;
+import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
@@ -31,6 +32,7 @@ import dev.holdfast.view.read.Notice;
 import dev.holdfast.view.read.PromisedGuests;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -75,15 +77,11 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
             return showPast(at == null ? Instant.MAX : Since.parse("--at", at, Instant.now()));
         }
         ClusterConfig config = config();
-        if (config.reach() instanceof Net && cluster().isRunning() && !cluster().links().answers()) {
-            screen().progress("The links between the nodes are not running, so no node can reach another. "
-                    + "Start them with './holdfast up'.");
-        }
-        if (config.reach() instanceof Net) {
-            Troubles.of(cluster().nodes()).forEach(screen()::progress);
-        }
+        // Once, because opening it looks at every process of this host.
+        Optional<LocalCluster> local = config.reach() instanceof Net ? Optional.of(cluster()) : Optional.empty();
+        local.ifPresent(this::showTroubles);
         try {
-            ClusterStatus status = ClusterStatus.read(config, this::access, isShort);
+            ClusterStatus status = ClusterStatus.read(config, () -> local.map(LocalAccess::to).orElseGet(this::access), isShort);
             return show(config.name(), status.overview(), ClusterLines.when(status.overview()), Instant.now(), status.notices());
         } catch (Failure failure) {
             if (failure.exitCode() != ExitCode.NO_ANSWER) {
@@ -97,9 +95,7 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
                         .and("onPromises", promised.guests()));
                 return ExitCode.NO_ANSWER;
             }
-            if (config.reach() instanceof Net) {
-                showPower(cluster());
-            }
+            local.ifPresent(this::showPower);
             throw Failure.noAnswer(message);
         }
     }
@@ -112,6 +108,14 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
             Instant then = moment.equals(Instant.MAX) ? past.at() : moment;
             return show(source.cluster(), past.overview(), past.at().toString(), then, List.of());
         });
+    }
+
+    private void showTroubles(LocalCluster cluster) {
+        if (cluster.isRunning() && !cluster.links().answers()) {
+            screen().progress("The links between the nodes are not running, so no node can reach another. "
+                    + "Start them with './holdfast up'.");
+        }
+        Troubles.of(cluster.nodes()).forEach(screen()::progress);
     }
 
     private void showPower(LocalCluster cluster) {
