@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,15 @@ class HelpTest {
                 .toList();
 
         assertThat(called).as("commands in the examples").contains(command.qualifiedName());
+    }
+
+    @Test
+    void theFirstHelpListsEachCommandOnceAndUnderATask() {
+        String help = ROOT.getUsageMessage(CommandLine.Help.Ansi.OFF);
+
+        assertThat(help).contains("Watch the cluster:\n  status ").doesNotContain("Other commands:");
+        assertThat(ROOT.getHelp().subcommands().keySet())
+                .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
     }
 
     private static Stream<CommandLine> withSubcommands(CommandLine command) {

@@ -126,6 +126,8 @@ public final class Holdfast implements Runnable, Root {
         addShort(line, "guests", "guest", "list");
         addShort(line, "accept-loss", "guest", "accept-loss");
         Laboratory.commandsAmong(registered).forEach(line::addSubcommand);
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandsByTask::render);
         return configured(line);
     }
 
