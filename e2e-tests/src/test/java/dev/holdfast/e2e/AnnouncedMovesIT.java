@@ -93,6 +93,9 @@ class AnnouncedMovesIT {
         cluster.await(
                 text,
                 PATIENCE,
-                () -> cluster.holdfast("doctor").text().replaceAll("\\s+", " ").contains(text));
+                () -> cluster.holdfast("doctor", "--all")
+                        .text()
+                        .replaceAll("\\s+", " ")
+                        .contains(text));
     }
 }

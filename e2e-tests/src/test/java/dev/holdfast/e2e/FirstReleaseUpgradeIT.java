@@ -244,7 +244,7 @@ class FirstReleaseUpgradeIT {
             upgrade("a");
             moveTo("a");
             cluster.await("no clock deletes the journal any more, and it is kept as before", SOON,
-                    () -> cluster.holdfast("doctor").text().contains("kept for 400 d"));
+                    () -> cluster.holdfast("doctor", "--all").text().contains("kept for 400 d"));
             cluster.holdfast(ExitCode.OK, "schemas", "register");
             makeSpecialFiles();
             moveTo("c");

@@ -88,7 +88,7 @@ class SmallVoterIT {
                         .text())
                 .contains("names c, a voter without guests");
         cluster.holdfast(0, "replicate", "now", "small");
-        assertThat(cluster.holdfast("doctor").text())
+        assertThat(cluster.holdfast("doctor", "--all").text())
                 .contains("can run on a, b")
                 .doesNotContain("can run on a, b, c");
         assertThat(machine.guest().replicas()).doesNotContainKey("c");

@@ -95,7 +95,7 @@ class WatchdogNodeIT {
         guest.longestWait(() -> assertThat(test(ExitCode.OK)).contains("watchdog of a: passed"));
 
         assertThat(guest.awaitAnswer()).isNotEqualTo("a");
-        awaitText("doctor", "Simulated timer is tested");
+        awaitText("doctor --all", "Simulated timer is tested");
         awaitText("status", "All is well");
     }
 

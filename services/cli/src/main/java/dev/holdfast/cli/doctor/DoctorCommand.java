@@ -11,23 +11,27 @@ import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.OutputFormat;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Says what is not as it should be. */
 @Command(
         name = "doctor",
         description = {
             "Check the whole cluster and say what to fix.",
-            "Each check shows the measured value, the expected value and the next step. The command changes nothing "
+            "Failures and warnings come first, each with the measured value, the expected value and the next step. "
+                    + "Notes follow: they are advice, and do not change the exit code. Checks that passed are only counted.",
+            "The command changes nothing "
                     + "and ends within 15 s, even if nodes do not answer. It checks a node's disk only if the node's folder is "
                     + "on this machine.",
         },
         footer = {
-            "  ./holdfast doctor           run all checks",
+            "  ./holdfast doctor           show what needs a person",
+            "  ./holdfast doctor --all     also show the checks that passed",
             "  ./holdfast doctor -o json   print the results as JSON",
         },
         exitCodeListHeading = "%nExit codes, as monitoring systems expect them:%n",
         exitCodeList = {
-            "0:all checks passed",
+            "0:no failure and no warning",
             "1:warning: something will fail in a likely situation",
             "2:failure: something does not work, or the command line is invalid",
             "3:there is no cluster in the folder",
@@ -42,22 +46,21 @@ public final class DoctorCommand extends Verb implements TopCommand {
             .column("SHOULD BE", Check::limit)
             .column("WHAT TO DO", Check::advice);
 
+    @Option(names = "--all", description = "Also show the checks that passed. JSON and TSV always have them.")
+    private boolean showsAll;
+
     @Override
     public Integer call() {
         List<Check> checks = Examination.worstFirst(new Examination(config(), data()).run());
         if (screen().format() == OutputFormat.TEXT) {
-            CheckText.lines(checks, Terminal.width()).forEach(screen()::line);
+            List<Check> shown = checks.stream().filter(check -> showsAll || !CheckText.isPassed(check)).toList();
+            CheckText.lines(shown, Terminal.width()).forEach(screen()::line);
+            screen().progress(CheckText.summary(checks) + (shown.size() < checks.size() ? " (--all shows them)" : ""));
         } else {
             screen().list(LISTING, checks);
+            screen().progress(CheckText.summary(checks));
         }
-        Verdict worst = checks.stream().map(Check::verdict).reduce(Verdict.OK, Verdict::worse);
-        screen().progress(count(checks, Verdict.FAIL) + " failed, " + count(checks, Verdict.WARN) + " warnings, "
-                + count(checks, Verdict.OK) + " passed");
-        return worst.exitCode();
-    }
-
-    private static long count(List<Check> checks, Verdict verdict) {
-        return checks.stream().filter(check -> check.verdict() == verdict).count();
+        return checks.stream().map(Check::verdict).reduce(Verdict.OK, Verdict::worse).exitCode();
     }
 
     private static Fields fields(Check check) {

@@ -21,7 +21,11 @@ final class AlertChecks {
 
     static List<Check> of(Attention alerts, Map<String, ReceiversFile> here) {
         if (!alerts.alertsOn()) {
-            return List.of(Check.ok(NAME, Check.CLUSTER, "alerts are off", ""));
+            return List.of(Check.note(
+                    NAME,
+                    Check.CLUSTER,
+                    "alerts are off, so Holdfast tells nobody when the cluster needs a person",
+                    "run './holdfast alerts set FILE', unless your own monitoring watches the cluster"));
         }
         List<Check> checks = new ArrayList<>(List.of(lastMessage(alerts.lastResult())));
         if (alerts.silence() != null) {

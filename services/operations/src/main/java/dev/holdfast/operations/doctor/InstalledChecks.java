@@ -67,9 +67,10 @@ public final class InstalledChecks {
 
     /** One whose memory was paged out may be too late for its guests. */
     private static Check guardMemory(String node, String memory, boolean isOneHost) {
-        boolean isPageable = memory.equals("pageable");
-        return Check.of(isPageable && !isOneHost ? Verdict.WARN : Verdict.OK, "guard-memory", node,
-                isPageable ? "the guard may be paged out" : memory, "locked",
+        if (!memory.equals("pageable")) {
+            return Check.ok("guard-memory", node, memory, "locked");
+        }
+        return new Check("guard-memory", node, isOneHost ? Verdict.OK : Verdict.WARN, "the guard may be paged out", "locked",
                 "start the node with unlimited locked memory (ulimit -l unlimited), as the systemd unit holdfast@ does");
     }
 

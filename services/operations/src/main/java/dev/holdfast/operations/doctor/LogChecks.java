@@ -189,9 +189,10 @@ final class LogChecks {
             return Check.fail("guard", node, "none", "a running guard",
                     "see the node's logs/guard.log. Without a guard it takes no guests, and only 'fence confirm' can fence it");
         }
-        return Check.ok("guard", node, kind.equals("process")
-                ? "process; it does not protect a machine that is frozen as a whole and then resumed"
-                : kind, "a running guard");
+        return kind.equals("process")
+                ? new Check("guard", node, Verdict.OK, "process; it does not protect a host that is frozen as a whole and then resumed",
+                        "a running guard", "never suspend a host. If the host is itself a VM, never pause it")
+                : Check.ok("guard", node, kind, "a running guard");
     }
 
     /** As decided; room for guests is the cluster's to judge. */

@@ -52,7 +52,7 @@ public final class ClusterParts {
     public void addTo(SupportZip bundle, Callable<List<GuestSpec>> specifications, Instant since) throws IOException {
         Future<List<GuestSpec>> guests = questions.ask(specifications);
         ask("status.txt", commandLine, "status");
-        ask("doctor.txt", commandLine, "doctor");
+        ask("doctor.txt", commandLine, "doctor", "--all");
         try {
             List<GuestSpec> specs = questions.answer(guests);
             specs.forEach(spec -> SecretSources.of(spec).forEach(secrets::add));

@@ -37,6 +37,7 @@ class AlertChecksTest {
     void whileAlertsAreOnANodeNeedsAFileThatOnlyItCanRead(@TempDir Path folder) throws IOException {
         Map<String, ReceiversFile> here = Map.of("a", new ReceiversFile(new NodeFolder(folder)));
         assertThat(AlertChecks.of(Attention.NONE, here))
+                .allMatch(Check::isNote)
                 .extracting(Check::verdict)
                 .containsExactly(Verdict.OK);
         assertThat(AlertChecks.of(ON, here).getLast().measured()).endsWith("alerts.yaml does not exist");

@@ -46,6 +46,8 @@ class InstalledChecksTest {
 
         assertThat(InstalledChecks.of(texts, false)).extracting(Check::verdict).containsExactly(Verdict.WARN);
         assertThat(InstalledChecks.of(texts, true)).extracting(Check::verdict).containsExactly(Verdict.OK);
+        assertThat(InstalledChecks.of(texts, true)).allMatch(Check::isNote);
+        assertThat(InstalledChecks.of(Map.of("a", "guard\t\t\tlocked\n"), true)).noneMatch(Check::isNote);
         assertThat(InstalledChecks.of(texts, true)).extracting(Check::measured).containsExactly("the guard may be paged out");
     }
 
