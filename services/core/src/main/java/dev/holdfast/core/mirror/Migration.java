@@ -22,6 +22,10 @@ public record Migration(Runner source, Runner target, Stage stage, String failur
         ENDED
     }
 
+    public static Migration preparing(Runner source, Runner target) {
+        return new Migration(source, target, Stage.PREPARING, null, false);
+    }
+
     public Migration at(Stage next, String why) {
         return new Migration(source, target, next, why, doubted);
     }

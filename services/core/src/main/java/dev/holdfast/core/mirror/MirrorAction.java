@@ -8,7 +8,16 @@ public sealed interface MirrorAction {
     record CheckVolume() implements MirrorAction {}
 
     /** Send each write over a new link. A failure comes back as that of the link. */
-    record Connect(MirrorState.Link link, boolean withFirmware) implements MirrorAction {}
+    record Connect(MirrorState.Link link, boolean withFirmware) implements MirrorAction {
+        static Connect toMirror(MirrorState.Link link) {
+            return new Connect(link, true);
+        }
+
+        /** The firmware's files follow once the machine runs here. */
+        static Connect toMigrationSource(MirrorState.Link link) {
+            return new Connect(link, false);
+        }
+    }
 
     /** File that report. */
     record Report(Mirror mirror) implements MirrorAction {}

@@ -9,16 +9,16 @@ import java.util.Map;
  *
  * @param source of the live migration that started the run; null if it booted
  * @param wasListed whether the log has shown the run
- * @param said the last report; null before the first
- * @param saidAt when that was last filed, by the node's witness clock
+ * @param lastReport null before the first
+ * @param lastReportAt when it was filed or last repeated, by the node's witness clock
  */
 public record MirrorDuty(
         Runner run,
         Runner source,
         MirrorState state,
         boolean wasListed,
-        Mirror said,
-        Duration saidAt,
+        Mirror lastReport,
+        Duration lastReportAt,
         MirrorTargets targets) {
 
     public static MirrorDuty of(Runner run, Runner source) {
@@ -32,24 +32,34 @@ public record MirrorDuty(
         return link != null && link.node().equals(node) ? link.generation() : 0;
     }
 
-    /** The witness clock keeps it above those of an earlier process. */
+    /** The simulator's name for {@link #lastReport}. */
+    public Mirror said() {
+        return lastReport;
+    }
+
+    /** Whether the last report says that there is no mirror. */
+    boolean hasReportedEnd() {
+        return lastReport != null && !lastReport.takesWrites();
+    }
+
+    /** The witness clock keeps a new generation above those of an earlier process. */
     long nextGeneration(Duration now) {
-        return Math.max(now.toMillis(), said == null ? 1 : said.generation() + 1);
+        return Math.max(now.toMillis(), lastReport == null ? 1 : lastReport.generation() + 1);
     }
 
     MirrorDuty in(MirrorState next) {
-        return new MirrorDuty(run, source, next, wasListed, said, saidAt, targets);
+        return new MirrorDuty(run, source, next, wasListed, lastReport, lastReportAt, targets);
     }
 
     MirrorDuty listed() {
-        return new MirrorDuty(run, source, state, true, said, saidAt, targets);
+        return new MirrorDuty(run, source, state, true, lastReport, lastReportAt, targets);
     }
 
-    MirrorDuty saying(Mirror mirror, Duration now) {
+    MirrorDuty afterReport(Mirror mirror, Duration now) {
         return new MirrorDuty(run, source, state, wasListed, mirror, now, targets);
     }
 
     MirrorDuty afterFailure(MirrorState.Link link, Duration now) {
-        return new MirrorDuty(run, source, state, wasListed, said, saidAt, targets.afterFailure(link, now));
+        return new MirrorDuty(run, source, state, wasListed, lastReport, lastReportAt, targets.afterFailure(link, now));
     }
 }

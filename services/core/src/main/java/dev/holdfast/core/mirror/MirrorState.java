@@ -23,7 +23,15 @@ public sealed interface MirrorState {
      *
      * @param binds whether the log counts on it already, because it feeds the source of a live migration (rule L4)
      */
-    record Syncing(Link link, boolean binds) implements MirrorState {}
+    record Syncing(Link link, boolean binds) implements MirrorState {
+        static Syncing bound(Link link) {
+            return new Syncing(link, true);
+        }
+
+        static Syncing unbound(Link link) {
+            return new Syncing(link, false);
+        }
+    }
 
     /** The mirror has every acknowledged write, and the log may count on that (rule M3). */
     record InSync(Link link) implements MirrorState {}
@@ -37,7 +45,7 @@ public sealed interface MirrorState {
     /** The paused target of a live migration, linked to its source. */
     record Arriving(Link link) implements MirrorState {}
 
-    /** That target runs, and has said so. */
+    /** That target runs, and has reported it. Its first snapshot is put off for a moment. */
     record Arrived(Link link) implements MirrorState {}
 
     /**
@@ -58,9 +66,10 @@ public sealed interface MirrorState {
 
     /** The link that is reported to take writes, while the mirror is tended. */
     default Optional<Link> openLink() {
-        return this instanceof Syncing syncing
-                ? Optional.of(syncing.link())
-                : this instanceof InSync inSync ? Optional.of(inSync.link()) : Optional.empty();
+        if (this instanceof Syncing syncing) {
+            return Optional.of(syncing.link());
+        }
+        return this instanceof InSync inSync ? Optional.of(inSync.link()) : Optional.empty();
     }
 
     /** Whether writes may be waiting for the log. */

@@ -22,7 +22,6 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,11 +72,11 @@ import java.util.stream.Stream;
 public final class Mirroring {
     private static final Duration REPORT_AGAIN = Duration.ofSeconds(10);
     /** A machine that has just migrated here serves its waiting clients before its first snapshot. */
-    private static final Duration AFTER_ARRIVAL = Duration.ofSeconds(1);
+    private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(1);
     /** How long a target waits for the word of a source that has ended. The source repeats it each second. */
     private static final Duration WORD_WITHIN = Duration.ofSeconds(30);
 
-    /** A snapshot comes early after so much, so that a failover has little to replay. */
+    /** A write log of this size brings the next snapshot forward, so that a failover has little to replay. */
     private static final long LONG_LOG_BYTES = 256L << 20;
 
     /** What to remember, even if one of the actions fails. */
@@ -139,7 +138,7 @@ public final class Mirroring {
     public static Optional<Step> awaitArrival(MirrorDuty duty, Duration now) {
         Link link = new Link(duty.source().node(), duty.source().incarnation(), duty.nextGeneration(now));
         return duty.state() instanceof Starting
-                ? Optional.of(step(duty.in(new Arriving(link)), new MirrorAction.Connect(link, false)))
+                ? Optional.of(step(duty.in(new Arriving(link)), MirrorAction.Connect.toMigrationSource(link)))
                 : Optional.empty();
     }
 
@@ -150,7 +149,8 @@ public final class Mirroring {
                 : step(duty);
     }
 
-    /** Rule L2: either the run never reports again, or this is empty. The node notes the handover before it takes the step. */
+    /** Rule L2: after this step the run never reports again. Empty if that link is no longer open, so that the run must not hand
+     * over. The node notes the handover on disk before it takes the step. */
     public static Optional<Step> handOver(MirrorDuty duty, String target, long generation, boolean linkWorks) {
         return linkWorks && generation != 0 && duty.generationTo(target) == generation
                 ? Optional.of(step(duty.in(new HandedOver()), new MirrorAction.Release()))
@@ -174,11 +174,13 @@ public final class Mirroring {
             case InSync(Link link) -> inSync(link);
             case Ending _ -> isEndRecorded() ? stay().in(new Alone()).and(new MirrorAction.Release()) : stay();
             case TakingOver _ -> takingOver();
-            case Arrived(Link link) ->
-                now.minus(duty.saidAt()).compareTo(AFTER_ARRIVAL) < 0
-                        ? stay()
-                        : stay().in(new Syncing(link, true)).and(new MirrorAction.StartSnapshots());
+            case Arrived(Link link) -> arrived(link);
         };
+    }
+
+    private Step arrived(Link link) {
+        boolean isTooEarlyForSnapshot = sinceLastReport().compareTo(FIRST_SNAPSHOT_DELAY) < 0;
+        return isTooEarlyForSnapshot ? stay() : stay().in(Syncing.bound(link)).and(new MirrorAction.StartSnapshots());
     }
 
     private Step beforeFirstReport() {
@@ -232,7 +234,7 @@ public final class Mirroring {
         String why = duty.state() instanceof Unheard
                 ? "its live migration was interrupted"
                 : "its node's replication service was restarted";
-        return ifSound(end(duty, why).in(new TakingOver()));
+        return ifSound(reportLost(duty, why).in(new TakingOver()));
     }
 
     private Step takingOver() {
@@ -246,47 +248,46 @@ public final class Mirroring {
 
     private Step alone() {
         Role role = facts.handover().role();
-        if (role == Role.DEPARTING
-                || role != Role.NEEDS_MIRROR && guest.openMigration().isPresent()) {
+        boolean migratesWithoutMirror =
+                role != Role.NEEDS_MIRROR && guest.openMigration().isPresent();
+        if (role == Role.DEPARTING || migratesWithoutMirror) {
             return stay();
         }
-        boolean stepsAside =
+        boolean leavesRelay =
                 !isWanted() || facts.machine().disksChange() || facts.here().isRestarting();
-        Optional<NodeState> target = stepsAside || facts.here().isLogSilent()
-                ? Optional.empty()
-                : duty.targets().next(guest, facts.others(), now);
+        boolean mayConnect = !leavesRelay && !facts.here().isLogSilent();
+        Optional<NodeState> target = mayConnect ? duty.targets().next(guest, facts.others(), now) : Optional.empty();
         if (target.isPresent()) {
             Link link = new Link(target.get().name(), target.get().incarnation(), duty.nextGeneration(now));
-            return ifSound(step(duty.in(new Connecting(link)), new MirrorAction.Connect(link, true)));
+            return ifSound(step(duty.in(new Connecting(link)), MirrorAction.Connect.toMirror(link)));
         }
-        return stepsAside && facts.machine().mayBeAttached()
+        return leavesRelay && facts.machine().mayBeAttached()
                 ? reportWhyAlone().and(new MirrorAction.Detach())
                 : reportWhyAlone();
     }
 
     private Step reportWhyAlone() {
         if (!isWanted()) {
-            return end(duty, null);
+            return reportOff();
         }
         if (guest.replication().isPaused()) {
-            return end(duty, "its replication is paused");
+            return reportLost(duty, "its replication is paused");
         }
-        return duty.said() == null || duty.said().stage() == Mirror.Stage.OFF
-                ? end(duty, "it waits for a replica on another node")
-                : stay();
+        boolean isNewlyWanted = duty.lastReport() == null || duty.lastReport().stage() == Mirror.Stage.OFF;
+        return isNewlyWanted ? reportLost(duty, "it waits for a replica on another node") : stay();
     }
 
     private Step connecting(Link link) {
         String failure = facts.link().failure();
         return failure == null
-                ? report(duty.in(new Syncing(link, false)), firstReport(duty, link), now)
-                : endUnbound(fail(link, link.node() + ": " + failure));
+                ? report(duty.in(Syncing.unbound(link)), firstReport(duty, link), now)
+                : endUnbound(reportFailure(link, link.node() + ": " + failure));
     }
 
     private Step syncing(Link link, boolean binds) {
         LinkStatus status = facts.link();
         Optional<Step> end =
-                endOf(link, status.snapshot() == Delivery.FAILED ? "no snapshot gets there; see 'replicas'" : null);
+                endAfterLinkFailure(link).or(() -> endAfterFailedSnapshot(link)).or(() -> plannedEnd(link));
         if (end.isPresent()) {
             return binds ? ifSound(end.get().in(new Ending())) : endUnbound(end.get());
         }
@@ -295,57 +296,66 @@ public final class Mirroring {
                     duty.run().epoch(), link.generation(), Mirror.Stage.IN_SYNC, link.node(), status.base(), null, 0);
             return ifSound(report(duty.in(new InSync(link)), inSync, now));
         }
-        return tend(link, status.snapshot() == Delivery.NOT_ASKED);
+        return keepMirror(link, status.snapshot() == Delivery.NOT_ASKED);
     }
 
     private Step inSync(Link link) {
+        Optional<Step> end = endAfterLinkFailure(link).or(() -> plannedEnd(link));
+        if (end.isPresent()) {
+            return ifSound(end.get().in(new Ending()));
+        }
         LinkStatus status = facts.link();
-        boolean needsSnapshot = status.snapshot() == Delivery.NOT_ASKED
-                || status.snapshot() != Delivery.TAKING && status.logBytes() > LONG_LOG_BYTES;
-        return endOf(link, null).map(end -> ifSound(end.in(new Ending()))).orElseGet(() -> tend(link, needsSnapshot));
+        boolean isWriteLogLong = status.snapshot() != Delivery.TAKING && status.logBytes() > LONG_LOG_BYTES;
+        return keepMirror(link, status.snapshot() == Delivery.NOT_ASKED || isWriteLogLong);
     }
 
-    private Step tend(Link link, boolean needsSnapshot) {
+    private Step keepMirror(Link link, boolean needsSnapshot) {
         if (isDamaged()) {
-            return hold();
+            return stayDamaged();
         }
         return needsSnapshot ? stay().and(new MirrorAction.TakeSnapshot(link.node())) : stay();
     }
 
-    /** The report that ends the mirror, if it has to end. The trouble is one more reason for that, or null. */
-    private Optional<Step> endOf(Link link, String trouble) {
-        String failure = failure().orElse(trouble);
-        if (failure != null) {
-            return Optional.of(fail(link, failure));
-        }
-        if (facts.machine().disksChange()) {
-            return Optional.of(end(duty, "its disks change"));
-        }
-        if (facts.here().isRestarting()) {
-            return Optional.of(end(duty, "the services of " + duty.run().node() + " restart"));
-        }
-        if (duty.targets().shouldLeave(link.node(), guest, facts.others(), now)) {
-            boolean isDisarmed = facts.others().nodes().stream().anyMatch(NodeState::isDisarmed);
-            String why = isDisarmed ? "the cluster is disarmed" : "it leaves that node";
-            return Optional.of(end(duty, isWanted() ? why : null));
-        }
-        return Optional.empty();
-    }
-
-    private Optional<String> failure() {
+    /** Empty while the link works, and the log has not voided the mirror. */
+    private Optional<Step> endAfterLinkFailure(Link link) {
         if (facts.link().failure() != null) {
-            return Optional.of(facts.link().failure());
+            return Optional.of(reportFailure(link, facts.link().failure()));
         }
         if (facts.link().isLeaving()) {
-            return Optional.of("its node is being stopped");
+            return Optional.of(reportFailure(link, "its node is being stopped"));
         }
-        return Optional.ofNullable(guest.mirror())
-                .filter(recorded -> recorded.isAfter(duty.said()))
-                .map(recorded -> String.valueOf(recorded.reason()));
+        Mirror recorded = guest.mirror();
+        boolean isVoidedByLog = recorded != null && recorded.isAfter(duty.lastReport());
+        return isVoidedByLog ? Optional.of(reportFailure(link, String.valueOf(recorded.reason()))) : Optional.empty();
     }
 
-    private Step fail(Link link, String reason) {
-        return end(duty.afterFailure(link, now), reason).and(new MirrorAction.GiveUpMigration(link.node(), reason));
+    private Optional<Step> endAfterFailedSnapshot(Link link) {
+        return facts.link().snapshot() == Delivery.FAILED
+                ? Optional.of(reportFailure(link, "no snapshot gets there; see 'replicas'"))
+                : Optional.empty();
+    }
+
+    /** The end of a mirror that works; empty if it may stay. */
+    private Optional<Step> plannedEnd(Link link) {
+        if (facts.machine().disksChange()) {
+            return Optional.of(reportLost(duty, "its disks change"));
+        }
+        if (facts.here().isRestarting()) {
+            return Optional.of(reportLost(duty, "the services of " + duty.run().node() + " restart"));
+        }
+        if (!duty.targets().shouldLeave(link.node(), guest, facts.others(), now)) {
+            return Optional.empty();
+        }
+        if (!isWanted()) {
+            return Optional.of(reportOff());
+        }
+        boolean isDisarmed = facts.others().nodes().stream().anyMatch(NodeState::isDisarmed);
+        return Optional.of(reportLost(duty, isDisarmed ? "the cluster is disarmed" : "it leaves that node"));
+    }
+
+    private Step reportFailure(Link link, String reason) {
+        return reportLost(duty.afterFailure(link, now), reason)
+                .and(new MirrorAction.GiveUpMigration(link.node(), reason));
     }
 
     /** The log cannot count on a mirror that was never in sync, so no write waits for it. */
@@ -353,33 +363,41 @@ public final class Mirroring {
         return end.in(new Alone()).and(new MirrorAction.Release());
     }
 
-    /** Reports that there is no mirror, if that is news. The reason is null if none is wanted. */
-    private Step end(MirrorDuty from, String reason) {
-        Mirror said = from.said();
-        boolean wasOpen = said != null && said.takesWrites();
-        if (said != null && !wasOpen && Objects.equals(reason, said.reason())) {
+    /** Reports that no mirror is wanted, unless the last report says so. */
+    private Step reportOff() {
+        if (duty.hasReportedEnd() && duty.lastReport().reason() == null) {
+            return stay();
+        }
+        Mirror off = new Mirror(duty.run().epoch(), duty.nextGeneration(now), Mirror.Stage.OFF, null, null, null, 0);
+        return report(duty, off, now);
+    }
+
+    /** Reports that the mirror is missing for that reason, unless the last report says so. */
+    private Step reportLost(MirrorDuty from, String reason) {
+        Mirror last = from.lastReport();
+        if (from.hasReportedEnd() && reason.equals(last.reason())) {
             return step(from);
         }
-        Mirror.Stage stage = reason == null ? Mirror.Stage.OFF : Mirror.Stage.LOST;
-        String node = reason != null && wasOpen ? said.node() : null;
-        return report(
-                from, new Mirror(from.run().epoch(), from.nextGeneration(now), stage, node, null, reason, 0), now);
+        String lostNode = last != null && last.takesWrites() ? last.node() : null;
+        Mirror lost =
+                new Mirror(from.run().epoch(), from.nextGeneration(now), Mirror.Stage.LOST, lostNode, null, reason, 0);
+        return report(from, lost, now);
     }
 
     private Step reportAgain() {
-        Step again = report(duty, duty.said(), now);
+        Step again = report(duty, duty.lastReport(), now);
         return duty.state().awaitsLog() ? ifSound(again) : again;
     }
 
     private Step ifSound(Step step) {
         if (isDamaged()) {
-            return hold();
+            return stayDamaged();
         }
         return facts.volume() == MirrorFacts.Volume.SOUND ? step : stay().and(new MirrorAction.CheckVolume());
     }
 
-    /** A live migration would wait as long, perhaps with its machine paused. */
-    private Step hold() {
+    /** Gives a live migration up: it would wait as long as the damage lasts, perhaps with its machine paused. */
+    private Step stayDamaged() {
         return facts.handover().role() == Role.NONE
                 ? stay()
                 : stay().and(new MirrorAction.GiveUpMigration(
@@ -402,14 +420,17 @@ public final class Mirroring {
 
     /** Rule M2. */
     private boolean isEndRecorded() {
-        return !duty.said().isAfter(guest.mirror())
+        return !duty.lastReport().isAfter(guest.mirror())
                 && guest.mirror().epoch() == duty.run().epoch();
     }
 
     private boolean isReportOverdue() {
-        return duty.said() != null
-                && duty.said().isAfter(guest.mirror())
-                && now.minus(duty.saidAt()).compareTo(REPORT_AGAIN) > 0;
+        boolean isUnrecorded = duty.lastReport() != null && duty.lastReport().isAfter(guest.mirror());
+        return isUnrecorded && sinceLastReport().compareTo(REPORT_AGAIN) > 0;
+    }
+
+    private Duration sinceLastReport() {
+        return now.minus(duty.lastReportAt());
     }
 
     private Step stay() {
@@ -421,7 +442,7 @@ public final class Mirroring {
     }
 
     private static Step report(MirrorDuty duty, Mirror mirror, Duration now) {
-        return step(duty.saying(mirror, now), new MirrorAction.Report(mirror));
+        return step(duty.afterReport(mirror, now), new MirrorAction.Report(mirror));
     }
 
     private static Step step(MirrorDuty duty, MirrorAction... actions) {

@@ -1,10 +1,8 @@
 package dev.holdfast.core.readiness;
 
 import dev.holdfast.core.decide.order.GuestOrdering;
-import dev.holdfast.core.decide.placement.Affinity;
 import dev.holdfast.core.decide.placement.PlacementRules;
-import dev.holdfast.core.guest.NodeRules;
-import dev.holdfast.core.node.MachineHost;
+import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.state.ClusterState;
@@ -111,7 +109,7 @@ final class SupposedPlacement {
     }
 
     private static long leftForStart(NodeState node, Load load) {
-        return node.readiness().memoryBytes() - load.bytes() - load.machines() * MachineHost.QEMU_BYTES;
+        return ReadinessRules.bytesLeft(node.readiness(), load.bytes(), load.machines());
     }
 
     private List<String> others(GuestState guest, String home) {
@@ -143,7 +141,7 @@ final class SupposedPlacement {
         Map<String, String> refusals = new HashMap<>();
         for (String node : ranked) {
             String refusal = refusal(guest, state.node(node), firstReplica, taken.getOrDefault(node, Load.NONE));
-            refusal = refusal != null ? refusal : refusalByRule(guest, home, node, places);
+            refusal = refusal != null ? refusal : PlacementRules.refusalByRule(state, guest, home, node, places);
             if (refusal == null) {
                 add(taken, node, guest);
                 return node;
@@ -153,20 +151,6 @@ final class SupposedPlacement {
         List<String> reasons = others.stream().map(refusals::get).toList();
         gaps.add(new Gap(home, guest.name(), reasons.isEmpty() ? List.of("it is allowed on no other node") : reasons));
         return null;
-    }
-
-    private String refusalByRule(GuestState guest, String home, String node, Map<String, String> places) {
-        return Stream.concat(
-                        Affinity.partners(state, guest, NodeRules::apart).stream()
-                                .filter(other -> node.equals(places.get(other.name())))
-                                .map(other -> Affinity.beside(node, other).originalText()),
-                        Affinity.group(state, guest).stream()
-                                .filter(other -> places.get(other.name()) instanceof String there
-                                        && !there.equals(home)
-                                        && !there.equals(node))
-                                .map(other -> Affinity.notWith(node, other).originalText()))
-                .findFirst()
-                .orElse(null);
     }
 
     private static void add(Map<String, Load> taken, String node, GuestState guest) {

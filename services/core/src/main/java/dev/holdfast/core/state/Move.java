@@ -22,6 +22,11 @@ public record Move(Purpose purpose, String to, boolean cold, long bytesPerSecond
         this(purpose, to, false, 0, null, false);
     }
 
+    /** The same move, by a shutdown and a boot. */
+    public Move asCold() {
+        return new Move(purpose, to, true, 0, cause, false);
+    }
+
     /** Why. */
     public enum Purpose {
         SWITCHOVER,

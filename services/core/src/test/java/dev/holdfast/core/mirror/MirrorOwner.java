@@ -82,7 +82,7 @@ public final class MirrorOwner {
 
     /** Of its mirror. */
     public String node() {
-        return duty.said().node();
+        return duty.lastReport().node();
     }
 
     public List<MirrorAction> look() {

@@ -76,7 +76,7 @@ class MirroringTest {
 
         owner.isHeard = true;
         owner.pass(11);
-        assertThat(owner.look(2)).containsExactly(new MirrorAction.Report(owner.duty.said()), RELEASE);
+        assertThat(owner.look(2)).containsExactly(new MirrorAction.Report(owner.duty.lastReport()), RELEASE);
     }
 
     @Test
@@ -139,7 +139,7 @@ class MirroringTest {
         owner.link = new LinkStatus(null, false, null, 0, Delivery.FAILED);
 
         assertThat(owner.look()).contains(RELEASE);
-        assertThat(owner.duty.said().reason()).contains("no snapshot gets there");
+        assertThat(owner.duty.lastReport().reason()).contains("no snapshot gets there");
     }
 
     @ParameterizedTest
@@ -231,7 +231,7 @@ class MirroringTest {
     @Test
     void disksThatChangeAreDetachedAndThenMirroredInANewGeneration() {
         MirrorOwner owner = MirrorOwner.inSync();
-        long generation = owner.duty.said().generation();
+        long generation = owner.duty.lastReport().generation();
         Trouble.DISKS_CHANGE.strike.accept(owner);
         assertThat(owner.look(3)).endsWith(RELEASE, new MirrorAction.Detach());
 

@@ -29,16 +29,17 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports on this host whenever there is news, and follows planned work, for one incarnation and in a thread of its own. */
+/** Reports on this host whenever something has changed, and follows planned work, for one incarnation and in a thread of its own. */
 public final class HostService implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
     private static final Duration TURN = Duration.ofSeconds(1);
-    private static final Duration STOOD_STILL = Duration.ofSeconds(3);
-    private static final Duration ASKS_AGENTS_EVERY = Duration.ofSeconds(30);
-    private static final Duration LISTS_ISOS_EVERY = Duration.ofSeconds(2);
-    private static final int REPEATS_EVERY = 5;
-    private static final int MEASURES_EVERY = 60;
+    private static final Duration LONGEST_SLEEP = Duration.ofSeconds(3);
+    private static final Duration AGENT_POLL_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration ISO_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int RETRY_TURNS = 5;
+    private static final int MEASURE_TURNS = 60;
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(5);
 
     private final NodeFacts node;
     private final HostPower power;
@@ -57,12 +58,12 @@ public final class HostService implements AutoCloseable {
     private final Thread thread;
     private Map<String, Usage> usage = Map.of();
     private long measuredAt;
-    private HostReport filed;
-    private long reportsFrom;
+    private HostReport lastAcknowledged;
+    private long firstTurnToReport;
 
     /**
      * @param plans as the log shows them by now
-     * @param guests the same
+     * @param guests as the log shows them by now
      * @param updates how many updates of the cluster's state were read here; each report causes one
      */
     public HostService(
@@ -85,24 +86,22 @@ public final class HostService implements AutoCloseable {
         this.orders = new HostOrders(node.node(), node.incarnation(), folder);
         this.clockDoubt = new ClockDoubt(folder.secrets());
         this.addresses = new Poller<>(
-                "addresses", ASKS_AGENTS_EVERY, Map.of(), before -> MachineAddresses.of(guests.get(), node, before));
-        this.isos = new Poller<>("isos", LISTS_ISOS_EVERY, List.of(), _ -> isos.get());
+                "addresses", AGENT_POLL_INTERVAL, Map.of(), before -> MachineAddresses.of(guests.get(), node, before));
+        this.isos = new Poller<>("isos", ISO_POLL_INTERVAL, List.of(), _ -> isos.get());
         this.thread = Thread.ofPlatform().name("host").daemon().start(this::run);
     }
 
     private void run() {
         try {
-            // Once the log shows this incarnation, a report counts.
-            while (power.newest() == null
-                    || node.nodes().get().stream()
-                            .noneMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()))) {
+            while (power.newest() == null || !isIncarnationOnLog()) {
                 Thread.sleep(TURN);
             }
             for (long turn = 0; ; turn++) {
                 turn(turn);
                 long asleepAt = System.nanoTime();
                 Thread.sleep(TURN);
-                if (System.nanoTime() - asleepAt > STOOD_STILL.toNanos()) {
+                boolean hasStoodStill = System.nanoTime() - asleepAt > LONGEST_SLEEP.toNanos();
+                if (hasStoodStill) {
                     orders.lookAnew();
                     rebootCheck.forget();
                 }
@@ -112,12 +111,18 @@ public final class HostService implements AutoCloseable {
         }
     }
 
+    /** A report counts only once the log shows this incarnation. */
+    private boolean isIncarnationOnLog() {
+        return node.nodes().get().stream()
+                .anyMatch(each -> each.name().equals(node.node()) && each.isActing(node.incarnation()));
+    }
+
     private void turn(long turn) throws InterruptedException {
         try {
             HostPower.Reading read = power.newest();
             orders.look(
                     plans.get(), read.allowed(), rebootCheck.look(node.nodes().get(), updates.getAsLong()));
-            if (turn % MEASURES_EVERY == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
+            if (turn % MEASURE_TURNS == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
                 OutOfMemoryOrder.apply(running.value(), node.known());
@@ -129,7 +134,7 @@ public final class HostService implements AutoCloseable {
     }
 
     private HostFacts facts(HostPower.Reading read, HostOrders.Outcome outcome) {
-        String stayedOn = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
+        String powerOffFailure = outcome.isFailedPowerOff() ? outcome.failure() : power.failure();
         String problem = Optional.ofNullable(read.mistake())
                 .or(() -> Optional.ofNullable(read.ups().problem()))
                 .or(() -> clockDoubt.at(Instant.now()))
@@ -140,7 +145,7 @@ public final class HostService implements AutoCloseable {
                 read.allowed().reboot() != null,
                 read.allowed().run(),
                 read.ups().status(),
-                stayedOn != null ? "the host did not go off: " + stayedOn : problem,
+                powerOffFailure != null ? "the host did not go off: " + powerOffFailure : problem,
                 read.ups().isCharging(),
                 isos.newest());
     }
@@ -159,23 +164,31 @@ public final class HostService implements AutoCloseable {
                 addresses.newest());
         // Under the schemas of 0.3, the UPS and the orders must still be reported.
         HostReport report = topic.carries(whole) ? whole : whole.asOfRelease3();
-        // By what follows a report, the host knows that the log still works.
-        boolean asksLog = orders.awaitsReboot() || read.isLow() && turn % REPEATS_EVERY == 0;
         if (!topic.carries(report)) {
             // The decision maker may learn of a new schema later than this process, and would refuse the report.
-            reportsFrom = turn + REPEATS_EVERY;
-        } else if (turn >= reportsFrom
-                && (!report.equals(filed) || asksLog || turn % MEASURES_EVERY == 0 && !isOnLog())) {
-            // One that is not acknowledged may still arrive.
-            filed = null;
-            long updatesBefore = updates.getAsLong();
-            topic.send(node.node(), report).get(REPEATS_EVERY, TimeUnit.SECONDS);
-            filed = report;
-            rebootCheck.acknowledged(updatesBefore);
+            firstTurnToReport = turn + RETRY_TURNS;
+        } else if (turn >= firstTurnToReport && isDue(report, turn, read)) {
+            send(report);
         }
     }
 
-    private boolean isOnLog() {
+    private boolean isDue(HostReport report, long turn, HostPower.Reading read) {
+        boolean hasChanged = !report.equals(lastAcknowledged);
+        // The update that follows each report shows the host that the log still works.
+        boolean probesLog = orders.awaitsReboot() || (read.isLow() && turn % RETRY_TURNS == 0);
+        return hasChanged || probesLog || (turn % MEASURE_TURNS == 0 && !isReportOnLog());
+    }
+
+    private void send(HostReport report) throws ExecutionException, InterruptedException, TimeoutException {
+        // A report that is not acknowledged may still arrive, so after a failure nobody knows which one the log has.
+        lastAcknowledged = null;
+        long updatesBefore = updates.getAsLong();
+        topic.send(node.node(), report).get(SEND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        lastAcknowledged = report;
+        rebootCheck.acknowledged(updatesBefore);
+    }
+
+    private boolean isReportOnLog() {
         HostState known = plans.get().hosts().get(node.node());
         return known != null && known.boot() == node.incarnation().boot();
     }

@@ -213,7 +213,7 @@ final class Departure {
     private void takeLastSnapshot() throws IOException {
         link = mirror.linkTo(target().node(), state.generation());
         otherFiles = machine.otherFiles();
-        last = SnapshotOrder.place(snapshots, target().node(), true);
+        last = SnapshotOrder.last(snapshots, target().node());
         task = last.taken();
     }
 

@@ -32,9 +32,11 @@ import org.slf4j.LoggerFactory;
 /** Runs {@link Mirroring} for one run of a machine, in a thread of its own: gathers its facts, and carries out its actions. */
 final class MachineMirror {
     private static final Logger LOG = LoggerFactory.getLogger(MachineMirror.class);
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration QUICK_LOOK = Duration.ofMillis(10);
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    /** Used while writes may be waiting for the log to show a report. */
+    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(10);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final MirrorNode node;
     private final Mirrors mirrors;
@@ -43,15 +45,21 @@ final class MachineMirror {
     private final RelayedDisks disks;
     private final WritePause writePause;
     private final Thread thread;
+    /** Changed only under this object's lock. Other threads read it without. */
     private volatile MirrorDuty duty;
+    /** The newest live migration away from here; null before the first. */
     private volatile Departure departure;
+
     private volatile boolean closed;
+    /** Whether the volume here is damaged, by this node's own check or by the log. */
     private volatile boolean isDamaged;
     /** Why the last link could not be made. */
-    private String refusal;
-
-    private SnapshotOrder snapshot;
-    private String damage;
+    private String connectFailure;
+    /** The last snapshot that was asked for since the link was made; null for none. */
+    private SnapshotOrder snapshotOrder;
+    /** What the last check found wrong with the volume; null for nothing. */
+    private String foundDamage;
+    /** Whether it has finished what an earlier process of the service left open. */
     private boolean isRecovered;
 
     MachineMirror(MirrorNode node, Mirrors mirrors, LocalMachine machine, RunSnapshots snapshots) {
@@ -77,7 +85,7 @@ final class MachineMirror {
     /** A snapshot behind a waiting write would stop the whole machine, because QEMU does nothing else while it drains. */
     private void beforeSnapshot(long sequence) throws IOException {
         while (!closed && writesWait()) {
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         MirrorLink link = disks.link();
         if (link != null) {
@@ -91,18 +99,29 @@ final class MachineMirror {
         return !isDamaged && disks.holdWrites();
     }
 
-    /** Tells the probe. Not in the mirror's own thread, which may be waiting for a QEMU that hangs. */
+    /**
+     * Notes for the probe whether replication holds the machine up. The timer of {@link Mirrors} calls this, because the mirror's
+     * own thread may be waiting for a QEMU that hangs.
+     */
     void notePause() {
         if (closed) {
             return;
         }
-        if (writesWait() || departure != null && departure.holdsMachineBack()) {
+        if (writesWait() || isHeldByMigration()) {
             writePause.begin();
         } else if (disks.isServing() && !isDamaged) {
             writePause.putOff();
         } else {
             writePause.end();
         }
+    }
+
+    private boolean isHeldByMigration() {
+        return departure != null && departure.holdsMachineBack();
+    }
+
+    private boolean isDeparting() {
+        return departure != null && !departure.isOver();
     }
 
     /** Whether the machine's writes would wait if this process ended. */
@@ -112,9 +131,9 @@ final class MachineMirror {
 
     private void run() {
         while (!closed) {
-            Duration pause = AGAIN;
+            Duration pause = RETRY_INTERVAL;
             try {
-                pause = look();
+                pause = advance();
             } catch (IOException | RuntimeException failed) {
                 LOG.warn("the mirror of {}: {}", machine.start().guest(), MirrorNode.reason(failed));
             }
@@ -122,47 +141,62 @@ final class MachineMirror {
         }
         synchronized (this) {
             try (disks) {
-                Optional.ofNullable(disks.link()).ifPresent(link -> link.fail("its run is over"));
+                MirrorLink link = disks.link();
+                if (link != null) {
+                    link.fail("its run is over");
+                }
             } catch (IOException failed) {
                 LOG.debug("its relay is closed: {}", failed.toString());
             }
         }
     }
 
-    /** Returns the time until the next look. */
-    private synchronized Duration look() throws IOException {
+    /** Takes one step of the state machine, and returns the time until the next. */
+    private synchronized Duration advance() throws IOException {
         GuestState guest = node.known().apply(machine.start().guest()).orElse(null);
-        if (guest != null && (departure == null || departure.isOver())) {
-            DepartureSteps.due(guest, duty, departure == null ? null : departure.target())
-                    .ifPresent(_ -> departure = new Departure(node, mirrors, this, snapshots, guest));
+        if (guest != null && !isDeparting()) {
+            beginDepartureIfDue(guest);
         }
-        MirrorDuty before = duty;
+        MirrorState before = duty.state();
         MirrorFacts facts = facts(guest);
         Mirroring.Step step = Mirroring.decide(duty, facts, node.clock().get());
-        take(
-                step.needsCheck()
-                        ? Mirroring.decide(
-                                duty, facts.with(checkVolume()), node.clock().get())
-                        : step);
-        isDamaged = damage != null || guest != null && guest.isDamagedOn(node.name());
+        if (step.needsCheck()) {
+            MirrorFacts checked = facts.with(checkVolume());
+            apply(Mirroring.decide(duty, checked, node.clock().get()));
+        } else {
+            apply(step);
+        }
+        boolean isDamagedByLog = guest != null && guest.isDamagedOn(node.name());
+        isDamaged = foundDamage != null || isDamagedByLog;
         if (duty.state() instanceof MirrorState.Over) {
             close();
         }
-        if (!duty.state().equals(before.state())) {
+        if (!duty.state().equals(before)) {
             LOG.debug("the mirror of {}: {}", machine.start().guest(), duty.state());
             return Duration.ZERO;
         }
-        if (step.actions().stream().anyMatch(MirrorAction.RepeatWord.class::isInstance)) {
-            return AGAIN;
+        return pauseAfter(step, facts);
+    }
+
+    private void beginDepartureIfDue(GuestState guest) {
+        Runner lastTarget = departure == null ? null : departure.target();
+        if (DepartureSteps.due(guest, duty, lastTarget).isPresent()) {
+            departure = new Departure(node, mirrors, this, snapshots, guest);
         }
-        return duty.state().awaitsLog() && damage == null && !facts.here().isLogSilent() ? QUICK_LOOK : LOOK;
+    }
+
+    private Duration pauseAfter(Mirroring.Step step, MirrorFacts facts) {
+        if (step.actions().stream().anyMatch(MirrorAction.RepeatWord.class::isInstance)) {
+            return RETRY_INTERVAL;
+        }
+        boolean expectsDecisionSoon =
+                duty.state().awaitsLog() && foundDamage == null && !facts.here().isLogSilent();
+        return expectsDecisionSoon ? FAST_POLL_INTERVAL : POLL_INTERVAL;
     }
 
     /** Asks QEMU nothing, since writes may be waiting (rule M9). */
     private MirrorFacts facts(GuestState guest) {
-        Mirror off = new Mirror(0, 0, Mirror.Stage.OFF, null, null, null, 0);
-        boolean canMirror = duty.said() != null
-                || Files.exists(machine.sockets().mirror()) && node.carries().test(report(off));
+        boolean canMirror = duty.lastReport() != null || isReadyForFirstReport();
         MirrorLink link = disks.link();
         return new MirrorFacts(
                 guest,
@@ -170,14 +204,29 @@ final class MachineMirror {
                 new MirrorFacts.Here(node.isLogSilent().getAsBoolean(), mirrors.isRestarting()),
                 new MirrorFacts.Machine(
                         canMirror, disks.mayBeAttached(), guest != null && disksChange(guest), isRecovered),
-                damage != null || link != null && link.holdsFlushes() ? checkVolume() : MirrorFacts.Volume.UNCHECKED,
-                link == null ? MirrorFacts.LinkStatus.failed(refusal) : statusOf(link),
-                new MirrorFacts.Handover(
-                        role(),
-                        Files.exists(machine.sockets().handedOver()),
-                        Files.exists(machine.sockets().arrived()),
-                        machine.start().incoming() != null
-                                && Files.exists(machine.sockets().loaded())));
+                isVolumeSuspect(link) ? checkVolume() : MirrorFacts.Volume.UNCHECKED,
+                link == null ? MirrorFacts.LinkStatus.failed(connectFailure) : statusOf(link),
+                handoverFacts());
+    }
+
+    /** Whether QEMU listens for the mirror, and the registered schemas can carry its reports. */
+    private boolean isReadyForFirstReport() {
+        Mirror sample = new Mirror(0, 0, Mirror.Stage.OFF, null, null, null, 0);
+        return Files.exists(machine.sockets().mirror()) && node.carries().test(report(sample));
+    }
+
+    private boolean isVolumeSuspect(MirrorLink link) {
+        boolean isFirmwareUnreadable = link != null && link.holdsFlushes();
+        return foundDamage != null || isFirmwareUnreadable;
+    }
+
+    private MirrorFacts.Handover handoverFacts() {
+        return new MirrorFacts.Handover(
+                role(),
+                Files.exists(machine.sockets().handedOver()),
+                Files.exists(machine.sockets().arrived()),
+                machine.start().incoming() != null
+                        && Files.exists(machine.sockets().loaded()));
     }
 
     private MirrorFacts.Others others() {
@@ -211,11 +260,11 @@ final class MachineMirror {
                 link.isLeaving(),
                 base.orElse(null),
                 base.map(link::bytesAfter).orElse(0L),
-                snapshot == null ? Delivery.NOT_ASKED : snapshot.delivery());
+                snapshotOrder == null ? Delivery.NOT_ASKED : snapshotOrder.delivery());
     }
 
     private MirrorFacts.Role role() {
-        if (departure != null && !departure.isOver()) {
+        if (isDeparting()) {
             return departure.needsMirror() ? MirrorFacts.Role.NEEDS_MIRROR : MirrorFacts.Role.DEPARTING;
         }
         return mirrors.isArriving(machine) ? MirrorFacts.Role.ARRIVING : MirrorFacts.Role.NONE;
@@ -225,22 +274,22 @@ final class MachineMirror {
         try {
             machine.requireSoundVolume();
             disks.requireWhole();
-            damage = null;
+            foundDamage = null;
             return MirrorFacts.Volume.SOUND;
         } catch (IOException unsound) {
-            if (damage == null) {
+            if (foundDamage == null) {
                 LOG.warn(
                         "the volume of {} is damaged, so its mirror stays as it is: {}",
                         machine.start().guest(),
                         Failure.describe(unsound));
             }
-            damage = Failure.describe(unsound);
+            foundDamage = Failure.describe(unsound);
             return MirrorFacts.Volume.UNSOUND;
         }
     }
 
-    /** The new state shows last, so a departure that sees its mirror end has been told why. */
-    private void take(Mirroring.Step step) throws IOException {
+    /** The new state is published after the actions. So a live migration that sees its mirror end already has the reason. */
+    private void apply(Mirroring.Step step) throws IOException {
         try {
             for (MirrorAction action : step.actions()) {
                 carryOut(action);
@@ -259,7 +308,7 @@ final class MachineMirror {
                     node.reports().accept(report(mirror));
                 }
             }
-            case MirrorAction.TakeSnapshot(String target) -> snapshot = SnapshotOrder.place(snapshots, target, false);
+            case MirrorAction.TakeSnapshot(String target) -> snapshotOrder = SnapshotOrder.next(snapshots, target);
             case MirrorAction.StartSnapshots _ -> snapshots.resume();
             case MirrorAction.Release _ -> disks.release();
             case MirrorAction.Detach _ -> disks.detach();
@@ -269,12 +318,7 @@ final class MachineMirror {
                 Arrival.finishFor(machine);
                 isRecovered = true;
             }
-            case MirrorAction.GiveUpMigration(String target, String reason) -> {
-                if (departure != null
-                        && (target == null || target.equals(departure.target().node()))) {
-                    departure.giveUp(reason);
-                }
-            }
+            case MirrorAction.GiveUpMigration(String target, String reason) -> giveUpMigration(target, reason);
             case MirrorAction.ReportOrphan _ ->
                 node.report(machine.start(), machine.start().epoch(), Outcome.FAILED, "its source is gone");
             case MirrorAction.RepeatWord(Runner target) -> Departure.repeatWord(node, machine, target);
@@ -282,9 +326,19 @@ final class MachineMirror {
         }
     }
 
+    /** @param target null for a migration to any node */
+    private void giveUpMigration(String target, String reason) {
+        if (departure == null) {
+            return;
+        }
+        if (target == null || target.equals(departure.target().node())) {
+            departure.giveUp(reason);
+        }
+    }
+
     private void connect(MirrorAction.Connect order) {
         MirrorState.Link to = order.link();
-        snapshot = null;
+        snapshotOrder = null;
         try {
             disks.attach();
             Tunnel tunnel = node.peers()
@@ -297,7 +351,7 @@ final class MachineMirror {
                 includeFirmware();
             }
         } catch (IOException | RuntimeException failed) {
-            refusal = String.valueOf(MirrorNode.reason(failed));
+            connectFailure = String.valueOf(MirrorNode.reason(failed));
         }
     }
 
@@ -306,30 +360,33 @@ final class MachineMirror {
                 machine.start().guest(), machine.start().node(), machine.start().incarnation(), mirror);
     }
 
-    /** The machine runs here, so its firmware's files are this node's. */
+    /** Adds the firmware's files to what is mirrored. Call it only when the machine runs on this node. */
     synchronized void includeFirmware() {
         disks.link()
                 .include(
                         new FirmwareFiles(machine.live(), machine.start().spec().machine()));
     }
 
-    /** See {@link Mirroring#awaitArrival}. */
+    /** Links the paused target of a live migration to its source: {@link Mirroring#awaitArrival}. */
     synchronized void awaitArrival() throws IOException {
-        take(Mirroring.awaitArrival(duty, node.clock().get())
-                .filter(_ -> !closed)
-                .orElseThrow(() -> new IOException("it is given up")));
+        Optional<Mirroring.Step> step =
+                Mirroring.awaitArrival(duty, node.clock().get());
+        if (step.isEmpty() || closed) {
+            throw new IOException("it is given up");
+        }
+        apply(step.get());
         if (disks.link() == null) {
-            throw new IOException(refusal);
+            throw new IOException(connectFailure);
         }
     }
 
-    /** See {@link Mirroring#arrive}. */
+    /** Reports that the target runs: {@link Mirroring#arrive}. */
     synchronized void arrive() throws IOException {
-        take(Mirroring.arrive(duty, node.clock().get()));
+        apply(Mirroring.arrive(duty, node.clock().get()));
     }
 
-    /** See {@link Mirroring#awaitsWordOf}. */
-    synchronized void hearWord(Runner source) throws IOException {
+    /** The source repeats that it has handed over: {@link Mirroring#awaitsWordOf}. */
+    synchronized void onRepeatedHandover(Runner source) throws IOException {
         if (Mirroring.awaitsWordOf(duty, source)
                 && Files.notExists(machine.sockets().arrived())
                 && machine.isThere().getAsBoolean()) {
@@ -339,19 +396,16 @@ final class MachineMirror {
         }
     }
 
-    /** See {@link Mirroring#handOver}. */
+    /** Gives the machine to the target for good: {@link Mirroring#handOver}. */
     synchronized void handOver(String target, long generation) throws IOException {
         MirrorLink link = disks.link();
-        Optional<Mirroring.Step> step = Mirroring.handOver(
-                duty,
-                target,
-                generation,
-                !closed && link != null && link.failure().isEmpty());
+        boolean linkWorks = !closed && link != null && link.failure().isEmpty();
+        Optional<Mirroring.Step> step = Mirroring.handOver(duty, target, generation, linkWorks);
         if (step.isEmpty()) {
             throw new IOException("its disks no longer reach " + target);
         }
         Files.createFile(machine.sockets().handedOver());
-        take(step.get());
+        apply(step.get());
     }
 
     /** See {@link MirrorDuty#generationTo}. */
@@ -371,10 +425,12 @@ final class MachineMirror {
         return closed;
     }
 
-    /** Says nothing and releases nothing, so what the log has recorded stays true. */
+    /** Reports nothing and releases no write, so what the log has recorded stays true. */
     void close() {
         closed = true;
-        Optional.ofNullable(departure).ifPresent(leaving -> leaving.giveUp("its run is over"));
+        if (departure != null) {
+            departure.giveUp("its run is over");
+        }
         LockSupport.unpark(thread);
     }
 }

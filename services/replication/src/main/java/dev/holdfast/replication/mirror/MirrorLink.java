@@ -23,50 +23,50 @@ import java.util.function.BooleanSupplier;
  * has failed, changes wait until it is released; it never comes back (rule M5). A local error never fails it.
  */
 public final class MirrorLink {
-    /** For one change. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** How long the other node may take to confirm one change. */
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration PING_EVERY = Duration.ofMillis(250);
+    private static final Duration PING_INTERVAL = Duration.ofMillis(250);
 
     private record Unconfirmed(long sentAt, Runnable done) {}
 
     private final Tunnel tunnel;
-    private final Runnable news;
-    private final BooleanSupplier isPatient;
+    private final Runnable wakeOwner;
+    private final BooleanSupplier mustKeepWaiting;
     private final Queue<Unconfirmed> unconfirmed = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, BitSet> written = new HashMap<>();
-    private final Change own = new Change();
+    private final Change controlChange = new Change();
     /** Flushes of QEMU that wait until the firmware's files can be read. QEMU has a limit on requests in flight. */
-    private final List<Runnable> held = new ArrayList<>();
+    private final List<Runnable> heldFlushes = new ArrayList<>();
 
     private FirmwareFiles firmware;
     private volatile boolean isFirmwareUnreadable;
-    /** Null if anything was sent after it. */
+    /** The last flush that was sent, which a flush of QEMU can share; null if anything was sent after it. */
     private CompletableFuture<Void> lastFlush;
 
-    private long unflushed;
+    private long writesSinceFlush;
     private boolean flushesEachWrite;
     private boolean released;
     private volatile boolean leaving;
-    private volatile long firstCut = Long.MAX_VALUE;
+    private volatile long firstConfirmedCut = Long.MAX_VALUE;
     private volatile long lastCut;
     private volatile long bytesSinceCut;
 
     /**
-     * @param news runs when it has failed, begins to hold flushes, or the other node wants to leave
-     * @param isPatient whether giving up would release no write now; then no silence ends it
+     * @param wakeOwner runs when it has failed, begins to hold flushes, or the other node wants to leave
+     * @param mustKeepWaiting whether a failure would release no write at present; the link then has no timeout
      */
-    public MirrorLink(Tunnel tunnel, Runnable news, BooleanSupplier isPatient) {
-        this.isPatient = isPatient;
-        tunnel.waitWhile(isPatient);
+    public MirrorLink(Tunnel tunnel, Runnable wakeOwner, BooleanSupplier mustKeepWaiting) {
+        this.mustKeepWaiting = mustKeepWaiting;
+        tunnel.waitWhile(mustKeepWaiting);
         this.tunnel = tunnel;
-        this.news = news;
-        Thread.ofPlatform().daemon().name("mirror-answers").start(this::hear);
-        Thread.ofPlatform().daemon().name("mirror-pings").start(this::ping);
+        this.wakeOwner = wakeOwner;
+        Thread.ofPlatform().daemon().name("mirror-answers").start(this::readAnswers);
+        Thread.ofPlatform().daemon().name("mirror-pings").start(this::sendPings);
     }
 
-    /** From now on these are no older there than the last flush, or the last ping. */
+    /** From now on, each flush and each ping first sends what has changed in these files. */
     synchronized void include(FirmwareFiles files) {
         firmware = files;
     }
@@ -77,33 +77,36 @@ public final class MirrorLink {
      */
     public synchronized void send(Change change, Runnable done) {
         if (change.kind() == Change.Kind.FLUSH) {
-            flushesEachWrite = unflushed == 1;
-            unflushed = 0;
+            flushesEachWrite = writesSinceFlush == 1;
+            writesSinceFlush = 0;
             sendFirmware();
             if (holdsFlushes()) {
-                held.add(done);
+                heldFlushes.add(done);
             } else {
-                (lastFlush == null || failure.get() != null ? sendFlush() : lastFlush).thenRun(done);
+                boolean isFlushedAlready = lastFlush != null && !hasFailed();
+                CompletableFuture<Void> flushed = isFlushedAlready ? lastFlush : sendFlush();
+                flushed.thenRun(done);
             }
         } else {
             transmit(change, done);
-            if (++unflushed == 1 && flushesEachWrite) {
+            writesSinceFlush++;
+            if (flushesEachWrite && writesSinceFlush == 1) {
                 sendFlush();
             }
         }
-        push();
+        flushTunnel();
     }
 
     private CompletableFuture<Void> sendFlush() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        transmit(own.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
+        transmit(controlChange.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
         lastFlush = done;
         return done;
     }
 
-    private void push() {
+    private void flushTunnel() {
         try {
-            if (failure.get() == null) {
+            if (!hasFailed()) {
                 tunnel.out().flush();
             }
         } catch (IOException failed) {
@@ -121,7 +124,7 @@ public final class MirrorLink {
         change.noteIn(written);
         bytesSinceCut += change.size();
         try {
-            if (failure.get() == null) {
+            if (!hasFailed()) {
                 tunnel.out().write(change.encoded().array(), 0, change.size());
             }
         } catch (IOException failed) {
@@ -131,7 +134,7 @@ public final class MirrorLink {
 
     /** Returns whether a flush has to follow. */
     private boolean sendFirmware() {
-        if (firmware == null || failure.get() != null) {
+        if (firmware == null || hasFailed()) {
             return false;
         }
         boolean wasUnreadable = isFirmwareUnreadable;
@@ -140,14 +143,14 @@ public final class MirrorLink {
             isFirmwareUnreadable = false;
             if (wasUnreadable) {
                 CompletableFuture<Void> flushed = sendFlush();
-                held.forEach(flushed::thenRun);
-                held.clear();
+                heldFlushes.forEach(flushed::thenRun);
+                heldFlushes.clear();
             }
             return hasChanged;
         } catch (IOException unreadable) {
             isFirmwareUnreadable = true;
             if (!wasUnreadable) {
-                news.run();
+                wakeOwner.run();
             }
             return false;
         }
@@ -155,39 +158,44 @@ public final class MirrorLink {
 
     /** Whether flushes wait because the firmware's files cannot be read. Each flush and each ping tries again. */
     boolean holdsFlushes() {
-        return isFirmwareUnreadable && failure.get() == null;
+        return isFirmwareUnreadable && !hasFailed();
     }
 
-    /** The snapshot of that sequence is taken after this. */
+    /** Marks the place in the write log after which the snapshot of that sequence is taken. */
     public synchronized void cut(long sequence) {
         if (sequence > lastCut) {
-            transmit(own.set(Change.Kind.CUT, sequence), () -> firstCut = Math.min(firstCut, sequence));
-            push();
+            transmit(
+                    controlChange.set(Change.Kind.CUT, sequence),
+                    () -> firstConfirmedCut = Math.min(firstConfirmedCut, sequence));
+            flushTunnel();
             lastCut = sequence;
             bytesSinceCut = 0;
             written.clear();
-            Optional.ofNullable(firmware).ifPresent(FirmwareFiles::forget);
+            if (firmware != null) {
+                firmware.forget();
+            }
         }
     }
 
-    /** Done once all before it is durable there, or the link is released. */
+    /** Completes when all earlier changes are durable on the other node, or the link is released. */
     synchronized CompletableFuture<Void> flush() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        send(own.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
+        send(controlChange.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
         return done;
     }
 
-    private void ping() {
-        while (failure.get() == null) {
+    private void sendPings() {
+        while (!hasFailed()) {
             synchronized (this) {
-                transmit(own.set(sendFirmware() ? Change.Kind.FLUSH : Change.Kind.PING, 0), () -> {});
-                push();
+                boolean hasFirmwareChanged = sendFirmware();
+                transmit(controlChange.set(hasFirmwareChanged ? Change.Kind.FLUSH : Change.Kind.PING, 0), () -> {});
+                flushTunnel();
             }
-            LockSupport.parkNanos(PING_EVERY.toNanos());
+            LockSupport.parkNanos(PING_INTERVAL.toNanos());
         }
     }
 
-    private void hear() {
+    private void readAnswers() {
         try {
             while (true) {
                 int answer = tunnel.in().readInt();
@@ -196,7 +204,7 @@ public final class MirrorLink {
                 }
                 if (answer == MirrorSession.LEAVING) {
                     leaving = true;
-                    news.run();
+                    wakeOwner.run();
                 }
                 confirm(answer);
             }
@@ -207,45 +215,51 @@ public final class MirrorLink {
 
     private void confirm(int count) {
         for (int i = 0; i < count; i++) {
-            Optional.ofNullable(unconfirmed.poll())
-                    .ifPresent(oldest -> oldest.done().run());
+            Unconfirmed oldest = unconfirmed.poll();
+            if (oldest != null) {
+                oldest.done().run();
+            }
         }
     }
 
-    /** Why it has failed; empty while it works. Asking ends one that is too slow, and waits for no write. */
+    /** Why the link has failed; empty while it works. This call fails a link whose answer is overdue. It waits for no write. */
     public Optional<String> failure() {
-        if (failure.get() == null && isOverdue() && !isPatient.getAsBoolean()) {
-            fail("no answer for " + PATIENCE.toSeconds() + " s");
+        if (!hasFailed() && isOverdue() && !mustKeepWaiting.getAsBoolean()) {
+            fail("no answer for " + CONFIRM_TIMEOUT.toSeconds() + " s");
         }
         return Optional.ofNullable(failure.get());
     }
 
     /** Whether changes wait for its release, or for longer than a mirror may take. */
     boolean holdsWrites() {
-        return failure.get() != null || isOverdue();
+        return hasFailed() || isOverdue();
+    }
+
+    private boolean hasFailed() {
+        return failure.get() != null;
     }
 
     private boolean isOverdue() {
         Unconfirmed oldest = unconfirmed.peek();
-        return oldest != null && System.nanoTime() - oldest.sentAt() > PATIENCE.toNanos();
+        return oldest != null && System.nanoTime() - oldest.sentAt() > CONFIRM_TIMEOUT.toNanos();
     }
 
-    /** Ends it, and confirms nothing. */
+    /** Ends the link. Unconfirmed changes go on waiting. */
     public void fail(String why) {
         if (failure.compareAndSet(null, why)) {
             tunnel.close();
-            news.run();
+            wakeOwner.run();
         }
     }
 
-    /** Ends it, and counts every change as written. Rule M2 says when. */
+    /** Ends the link, and counts every change as written. Rule M2 says when. */
     public void release() {
         fail("it was released");
         synchronized (this) {
             released = true;
             confirm(unconfirmed.size());
-            held.forEach(Runnable::run);
-            held.clear();
+            heldFlushes.forEach(Runnable::run);
+            heldFlushes.clear();
         }
     }
 
@@ -255,7 +269,7 @@ public final class MirrorLink {
 
     /** Rule M3: whether the other node has all that was written since before that snapshot. */
     boolean completes(Snapshot snapshot) {
-        return snapshot.sequence() >= firstCut;
+        return snapshot.sequence() >= firstConfirmedCut;
     }
 
     /** What a failover would replay; 0 while a newer snapshot than that one is on its way. */
@@ -263,7 +277,7 @@ public final class MirrorLink {
         return snapshot.sequence() == lastCut ? bytesSinceCut : 0;
     }
 
-    /** The blocks that were written since the last cut, by file. To be asked when no more are. */
+    /** The blocks that were written since the last cut, by file. Call it only after the machine has stopped writing. */
     synchronized Map<String, BitSet> written() {
         return written;
     }

@@ -25,44 +25,47 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mirrors and live migrations of one incarnation of a node, at either end. All is kept by storage name. */
+/** The mirrors and live migrations of one incarnation of a node, at either end. The maps' keys are storage names. */
 public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
-    /** Half of the connections that a node takes. */
+    /** Mirrors get at most half of the connections that a node accepts. */
     private static final int MOST_SESSIONS = 32;
 
-    private static final Duration LEAVES_WITHIN = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    /** It may be copying a whole disk. */
-    private static final Duration ARRIVAL_ENDS_WITHIN = Duration.ofHours(1);
+    /** Long, because the target of a live migration may be in the middle of copying a whole disk. */
+    private static final Duration ARRIVAL_END_TIMEOUT = Duration.ofHours(1);
 
     private final MirrorNode node;
     private final Map<String, MachineMirror> owned = new ConcurrentHashMap<>();
     private final Set<MirrorSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<String, Arrival> arrivals = new ConcurrentHashMap<>();
     private final Map<String, TwinVolume> twins = new ConcurrentHashMap<>();
-    /** Whether a volume may have write logs here. One without an entry is looked at, as all are after a restart. */
-    private final Map<String, Boolean> hasLogs = new ConcurrentHashMap<>();
-    /** One at a time: together none might ever catch up with its machine. */
+    /** Whether a volume may have write logs here. Without an entry, as after a restart, its folder is checked. */
+    private final Map<String, Boolean> mayHaveLogs = new ConcurrentHashMap<>();
+    /** One live migration leaves at a time. If several shared the network, none might catch up with its machine's writes. */
     private final Semaphore departures = new Semaphore(1);
 
-    private final ScheduledExecutorService tidying = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("old-mirrors").factory());
     private volatile boolean leaving;
     private volatile boolean restarting;
 
     public Mirrors(MirrorNode node) {
         this.node = node;
-        tidying.scheduleWithFixedDelay(this::tidy, 1, 1, TimeUnit.SECONDS);
-        tidying.scheduleWithFixedDelay(() -> owned.values().forEach(MachineMirror::notePause), 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::tidy, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> owned.values().forEach(MachineMirror::notePause), 1, 1, TimeUnit.SECONDS);
     }
 
     /** A machine is started here; see {@link LocalMachine} for the rest. */
     public void own(StartGuest start, RunSnapshots snapshots, Supplier<String> address, BooleanSupplier isThere) {
         String volume = start.spec().storageName();
-        Optional.ofNullable(owned.remove(volume)).ifPresent(MachineMirror::close);
-        hasLogs.remove(volume);
+        MachineMirror earlierRun = owned.remove(volume);
+        if (earlierRun != null) {
+            earlierRun.close();
+        }
+        mayHaveLogs.remove(volume);
         LocalMachine machine =
                 new LocalMachine(start, node.driver().livePath(volume), node.sockets(start.guest()), address, isThere);
         owned.put(volume, new MachineMirror(node, this, machine, snapshots));
@@ -72,7 +75,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     public Runnable take(Tunnel.Request request, Tunnel tunnel) throws IOException {
         String volume = request.hello().volume();
         if (request.kind() == Tunnel.Kind.HANDOVER) {
-            hearWord(request);
+            onRepeatedHandover(request);
             return () -> {};
         }
         if (leaving) {
@@ -94,29 +97,29 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         MirrorSession session = new MirrorSession(request, tunnel, node.store(volume));
         tunnel.waitWhile(node.isLogSilent());
         sessions.add(session);
-        hasLogs.remove(volume);
+        mayHaveLogs.remove(volume);
         return () -> {
             session.run();
             sessions.remove(session);
         };
     }
 
-    private void hearWord(Tunnel.Request request) throws IOException {
+    private void onRepeatedHandover(Tunnel.Request request) throws IOException {
         Hello hello = request.hello();
         Optional<MachineMirror> target = of(hello.volume(), request.number());
         if (target.isPresent()) {
-            target.get().hearWord(new Runner(hello.source(), hello.sourceIncarnation(), hello.epoch()));
+            target.get().onRepeatedHandover(new Runner(hello.source(), hello.sourceIncarnation(), hello.epoch()));
         }
     }
 
-    /** A replica has arrived. */
+    /** A replica has arrived, so the write log before it can go. */
     public void stored(Hello hello, Snapshot snapshot) {
         try {
             node.store(hello.volume()).trim(snapshot);
         } catch (IOException failed) {
             LOG.warn("the write log of {} was not shortened: {}", hello.guest(), Failure.describe(failed));
         }
-        hasLogs.remove(hello.volume());
+        mayHaveLogs.remove(hello.volume());
     }
 
     /** A replica has found no room. Write logs that no promotion can name make way for it. */
@@ -143,7 +146,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
                 }
             }
             Arrival arrival = arrivals.get(volume);
-            if (arrival != null && !arrival.end(ARRIVAL_ENDS_WITHIN)) {
+            if (arrival != null && !arrival.end(ARRIVAL_END_TIMEOUT)) {
                 return false;
             }
             closeTwin(volume, twins.get(volume));
@@ -158,7 +161,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     public void leave() throws InterruptedException {
         leaving = true;
         sessions.forEach(MirrorSession::leave);
-        long end = System.nanoTime() + LEAVES_WITHIN.toNanos();
+        long end = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
         for (MirrorSession session : sessions) {
             session.awaitEnd(Duration.ofNanos(end - System.nanoTime()));
         }
@@ -169,11 +172,11 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
      * next process.
      */
     public void leaveForRestart() throws InterruptedException {
-        long end = System.nanoTime() + LEAVES_WITHIN.toNanos();
+        long end = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
         restarting = true;
         leave();
         while (owned.values().stream().anyMatch(MachineMirror::isRelaying) && System.nanoTime() - end < 0) {
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -191,12 +194,11 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     }
 
     boolean isArriving(LocalMachine machine) {
-        return Optional.ofNullable(arrivals.get(machine.volume()))
-                .filter(arrival -> arrival.epoch() == machine.start().epoch())
-                .isPresent();
+        Arrival arrival = arrivals.get(machine.volume());
+        return arrival != null && arrival.epoch() == machine.start().epoch();
     }
 
-    /** The newest one of that run. */
+    /** The newest session of that run. */
     MirrorSession session(String volume, long epoch) throws IOException {
         return sessionsOf(volume)
                 .filter(each -> each.request().hello().epoch() == epoch)
@@ -238,18 +240,22 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         return sessionsOf(volume).map(each -> each.request().number()).toList();
     }
 
-    /** Runs each second. */
+    /** Closes unused twins and deletes old write logs, once a second. */
     synchronized void tidy() {
-        twins.forEach((volume, twin) -> closeTwin(volume, twin.isWanted() ? null : twin));
+        twins.forEach((volume, twin) -> {
+            if (!twin.isWanted()) {
+                closeTwin(volume, twin);
+            }
+        });
         for (GuestState guest : node.peers().guests().get()) {
             String volume = guest.spec().storageName();
             try {
-                if (hasLogs.computeIfAbsent(volume, _ -> node.store(volume).exists())) {
+                if (mayHaveLogs.computeIfAbsent(volume, _ -> node.store(volume).exists())) {
                     node.store(volume).tidy(node.name(), guest, openGenerations(volume));
                 }
             } catch (IOException | RuntimeException failed) {
                 LOG.warn("an old write log of {} stays: {}", guest.name(), Failure.describe(failed));
-                hasLogs.put(volume, false);
+                mayHaveLogs.put(volume, false);
             }
         }
     }
@@ -257,9 +263,9 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     @Override
     public void close() {
         leaving = true;
-        tidying.shutdown();
+        timer.shutdown();
         owned.values().forEach(MachineMirror::close);
-        // First: a session must confirm nothing that its volume lacks.
+        // Sessions end before twins do, or a session could confirm a write that its twin lacks.
         sessions.forEach(MirrorSession::cut);
         twins.forEach(this::closeTwin);
     }

@@ -9,8 +9,17 @@ import java.util.concurrent.Future;
 record SnapshotOrder(RunSnapshots snapshots, String node, CompletableFuture<Snapshot> taken, int failedBefore) {
     private static final int MOST_FAILED_TRANSFERS = 3;
 
+    static SnapshotOrder next(RunSnapshots snapshots, String node) {
+        return place(snapshots, node, false);
+    }
+
+    /** The last snapshot before a live migration. */
+    static SnapshotOrder last(RunSnapshots snapshots, String node) {
+        return place(snapshots, node, true);
+    }
+
     /** Transfers that had failed before do not count: they do while a node reboots. */
-    static SnapshotOrder place(RunSnapshots snapshots, String node, boolean isLast) {
+    private static SnapshotOrder place(RunSnapshots snapshots, String node, boolean isLast) {
         return new SnapshotOrder(snapshots, node, snapshots.take(node, isLast), snapshots.failures(node));
     }
 

@@ -30,6 +30,12 @@ import java.util.stream.Stream;
  * node's own word, or the end of both runs, says where the machine is.
  */
 public final class Migrations {
+    /** What becomes of a move that nothing forces, when its live migration has failed. */
+    private enum Fallback {
+        STAY,
+        COLD_MOVE
+    }
+
     private Migrations() {}
 
     /** Whether its present move is a live one. */
@@ -38,7 +44,7 @@ public final class Migrations {
     }
 
     /**
-     * A run that has said anything of a mirror can have one. One that 0.2 or 0.1 started cannot, whichever rules are in force. A
+     * Only a run that has filed a mirror report can have a mirror. One that 0.2 or 0.1 started never has, whatever the rules. A
      * pool that drives its guests away may not take the writes of a live migration.
      */
     static boolean canMigrate(ClusterState state, GuestState guest, Runner runner) {
@@ -57,14 +63,16 @@ public final class Migrations {
 
     /** Why a machine that could migrate live must not. Cables may be pulled, and its writes would wait for the log (rule M2). */
     public static Optional<Reason> refusal(ClusterState state, GuestState guest, Runner runner) {
-        return state.hasRules(RulesVersion.V4) && state.settings().disarmed() && canMigrate(state, guest, runner)
-                ? Optional.of(Reason.of(
-                        "no-migration-while-disarmed",
-                        "%s cannot migrate live while the cluster is disarmed; run 'arm' first, or 'guest switchover %s --cold' "
-                                + "to restart it on another node",
-                        guest.name(),
-                        guest.name()))
-                : Optional.empty();
+        boolean isDisarmed = state.hasRules(RulesVersion.V4) && state.settings().disarmed();
+        if (!isDisarmed || !canMigrate(state, guest, runner)) {
+            return Optional.empty();
+        }
+        return Optional.of(Reason.of(
+                "no-migration-while-disarmed",
+                "%s cannot migrate live while the cluster is disarmed; run 'arm' first, or 'guest switchover %s --cold' "
+                        + "to restart it on another node",
+                guest.name(),
+                guest.name()));
     }
 
     public static boolean begin(Turn turn, GuestState guest, Runner source, String node) {
@@ -73,7 +81,8 @@ public final class Migrations {
             endLiveMove(turn, guest, refusal.get(), hasToLeave(turn.state(), guest.move(), source));
             return true;
         }
-        if (guest.runners().size() > 1 || guest.liveCopies().contains(node)) {
+        boolean hasEarlierRun = guest.runners().size() > 1 || guest.liveCopies().contains(node);
+        if (hasEarlierRun) {
             return Waits.waits(
                     turn,
                     guest,
@@ -82,33 +91,45 @@ public final class Migrations {
         }
         Runner target = new Runner(
                 node, turn.state().node(node).incarnation(), turn.state().epochs() + 1);
-        return change(turn, guest, new Migration(source, target, Stage.PREPARING, null, false), null);
+        change(turn, guest, Migration.preparing(source, target));
+        return true;
     }
 
     /** Why a drain waits for a person: it restarts no machine by itself, unless the node is going down. */
     public static Optional<Reason> failure(ClusterState state, GuestState guest, Runner runner) {
-        return Optional.ofNullable(guest.migration())
-                .filter(last -> last.source().equals(runner) && last.failure() != null)
-                .filter(last -> isLive(state, last.target()) && !isGoingDown(state, runner))
-                .map(last -> Reason.of(
-                        "migration-failed",
-                        "its live migration from %s to %s is given up: %s; run 'guest switchover %s', with "
-                                + "--cold to restart it there",
-                        last.source().node(),
-                        last.target().node(),
-                        last.failure(),
-                        guest.name()))
-                .or(() -> refusal(state, guest, runner).filter(_ -> !isGoingDown(state, runner)));
+        if (isGoingDown(state, runner)) {
+            return Optional.empty();
+        }
+        Migration last = guest.migration();
+        boolean hasFailed = last != null && last.source().equals(runner) && last.failure() != null;
+        if (hasFailed && isLive(state, last.target())) {
+            return Optional.of(Reason.of(
+                    "migration-failed",
+                    "its live migration from %s to %s is given up: %s; run 'guest switchover %s', with "
+                            + "--cold to restart it there",
+                    last.source().node(),
+                    last.target().node(),
+                    last.failure(),
+                    guest.name()));
+        }
+        return refusal(state, guest, runner);
     }
 
-    /** The next step of an open one; false if there is none. */
+    /** Takes the next step of the guest's open migration; false if there is none. */
     public static boolean step(Turn turn, GuestState guest) {
         Migration open = guest.migration();
-        if (open.stage() != Stage.PREPARING && guest.runners().isEmpty()) {
+        boolean haveBothRunsEnded =
+                open.stage() != Stage.PREPARING && guest.runners().isEmpty();
+        if (haveBothRunsEnded) {
             return chooseVolume(turn, guest, open);
         }
-        Reason obstacle = open.isBeforeSwitch() && open.failure() == null ? obstacle(turn.state(), guest, open) : null;
-        return obstacle != null && giveUp(turn, guest, obstacle);
+        boolean canBeGivenUp = open.isBeforeSwitch() && open.failure() == null;
+        Reason obstacle = canBeGivenUp ? obstacle(turn.state(), guest, open) : null;
+        if (obstacle == null) {
+            return false;
+        }
+        giveUp(turn, guest, obstacle);
+        return true;
     }
 
     private static Reason obstacle(ClusterState state, GuestState guest, Migration open) {
@@ -148,10 +169,16 @@ public final class Migrations {
     }
 
     /** Rule L3: once the target may have started, this only asks the source. */
-    private static boolean giveUp(Turn turn, GuestState guest, Reason why) {
-        return guest.migration().stage() == Stage.PREPARING
-                ? stays(turn, guest, why, false)
-                : fail(turn, guest, Stage.COPYING, why, null);
+    private static void giveUp(Turn turn, GuestState guest, Reason why) {
+        if (guest.migration().stage() == Stage.PREPARING) {
+            endOnSource(turn, guest, why, Fallback.STAY);
+        } else {
+            turn.decide(
+                    Rule.PLACEMENT,
+                    why,
+                    text -> new MirrorEvent.MigrationChanged(
+                            guest.name(), guest.migration().at(Stage.COPYING, text), null));
+        }
     }
 
     public static Answer cancel(Turn turn, GuestState guest, String who) {
@@ -168,59 +195,61 @@ public final class Migrations {
         if (guest.openMigration().filter(Migration::isBeforeSwitch).isPresent()) {
             giveUp(turn, guest, Reason.of("cancelled-by", "cancelled by %s", who));
         } else {
-            turn.decide(
-                    Rule.OPERATOR,
-                    Reason.of("cancelled-by", "cancelled by %s", who),
-                    text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+            dropMove(turn, Rule.OPERATOR, guest, Reason.of("cancelled-by", "cancelled by %s", who));
         }
         return Answer.yes(
                 Reason.of("move-cancelled", "%s stays, unless it is switching over at this moment", guest.name()));
     }
 
-    public static void hear(Turn turn, GuestState guest, MigrationReport report) {
+    public static void onReport(Turn turn, GuestState guest, MigrationReport report) {
         Migration open = guest.migration();
-        if (open == null || !open.isBeforeSwitch() || open.target().epoch() != report.epoch()) {
+        boolean isAboutOpenMigration =
+                open != null && open.isBeforeSwitch() && open.target().epoch() == report.epoch();
+        if (!isAboutOpenMigration) {
             return;
         }
-        if (open.source()
-                .equals(new Runner(
-                        report.node(), report.incarnation(), open.source().epoch()))) {
-            if (report.outcome() != MigrationReport.Outcome.PREPARED) {
-                stays(
-                        turn,
-                        guest,
-                        Reason.of("migration-refused", "%s", report.reason()),
-                        report.outcome() == MigrationReport.Outcome.IMPOSSIBLE);
-            } else if (open.stage() == Stage.PREPARING) {
-                startTarget(turn, guest, open);
-            }
-        } else if (open.target().equals(new Runner(report.node(), report.incarnation(), report.epoch()))) {
+        if (isFrom(open.source(), report)) {
+            onSourceReport(turn, guest, open, report);
+        } else if (isFrom(open.target(), report)) {
             stopTarget(turn, guest);
+        }
+    }
+
+    private static boolean isFrom(Runner runner, MigrationReport report) {
+        return runner.equals(new Runner(report.node(), report.incarnation(), runner.epoch()));
+    }
+
+    private static void onSourceReport(Turn turn, GuestState guest, Migration open, MigrationReport report) {
+        if (report.outcome() != MigrationReport.Outcome.PREPARED) {
+            Fallback fallback =
+                    report.outcome() == MigrationReport.Outcome.IMPOSSIBLE ? Fallback.COLD_MOVE : Fallback.STAY;
+            endOnSource(turn, guest, Reason.of("migration-refused", "%s", report.reason()), fallback);
+        } else if (open.stage() == Stage.PREPARING) {
+            startTarget(turn, guest, open);
         }
     }
 
     /** Rule L1. */
     private static void startTarget(Turn turn, GuestState guest, Migration open) {
-        if (turn.state().isHalted()
-                || open.doubted()
-                || !guest.isMirroredOn(open.target().node())
-                || !guest.runners().equals(List.of(open.source()))) {
-            stays(turn, guest, Reason.of("no-start-now", "nothing may start at present"), false);
+        boolean mayStart = !turn.state().isHalted()
+                && !open.doubted()
+                && guest.isMirroredOn(open.target().node())
+                && guest.runners().equals(List.of(open.source()));
+        if (!mayStart) {
+            endOnSource(turn, guest, Reason.of("no-start-now", "nothing may start at present"), Fallback.STAY);
             return;
         }
-        change(turn, guest, open.at(Stage.COPYING, null), null);
+        change(turn, guest, open.at(Stage.COPYING, null));
         StartOrders.order(turn, guest, open.target(), false, open.source());
     }
 
-    /** That run says that it runs. If it is the target, the source has handed over. */
-    public static void runs(Turn turn, GuestState guest, Runner runner) {
+    /** That run reports that it runs. If it is the target, the source has handed over. */
+    public static void onRunning(Turn turn, GuestState guest, Runner runner) {
         Migration open = guest.migration();
-        if (open != null
-                && open.stage() == Stage.COPYING
-                && open.target().equals(runner)
-                && guest.lastWriter().epoch() <= runner.epoch()
-                && guest.runners().contains(runner)) {
-            change(turn, guest, open.at(Stage.SWITCHED, null), null);
+        boolean isAwaitedTarget =
+                open != null && open.stage() == Stage.COPYING && open.target().equals(runner);
+        if (isAwaitedTarget && isCurrent(guest, runner)) {
+            change(turn, guest, open.at(Stage.SWITCHED, null));
             turn.decide(Rule.OWN_REPORT, new GuestEvent.StartConfirmed(guest.name(), runner));
             if (guest.move() != null) {
                 turn.decide(
@@ -231,41 +260,53 @@ public final class Migrations {
         }
     }
 
+    private static boolean isCurrent(GuestState guest, Runner runner) {
+        return guest.lastWriter().epoch() <= runner.epoch() && guest.runners().contains(runner);
+    }
+
     /** Rule L4: in the same turn in which a run may go on alone, the other volume ceases to count. */
     static void afterMirror(Turn turn, GuestState guest, Mirror mirror) {
         Migration open = guest.migration();
-        if (open != null && open.stage() == Stage.COPYING && !mirror.takesWrites()) {
-            stays(turn, guest, mirror.description(), false);
-        } else if (open != null && open.stage() == Stage.SWITCHED && mirror.stage() != Mirror.Stage.SYNCING) {
-            change(turn, guest, open.at(Stage.ENDED, null), open.target().node());
+        if (open == null) {
+            return;
+        }
+        if (open.stage() == Stage.COPYING && !mirror.takesWrites()) {
+            endOnSource(turn, guest, mirror.description(), Fallback.STAY);
+        } else if (open.stage() == Stage.SWITCHED && mirror.stage() != Mirror.Stage.SYNCING) {
+            String keptVolume = open.target().node();
+            turn.decide(
+                    Rule.PLACEMENT,
+                    new MirrorEvent.MigrationChanged(guest.name(), open.at(Stage.ENDED, null), keptVolume));
         }
     }
 
     /** The source has not handed over, and never will. A machine that has to leave is restarted elsewhere. */
-    private static boolean stays(Turn turn, GuestState guest, Reason reported, boolean isImpossible) {
+    private static void endOnSource(Turn turn, GuestState guest, Reason reported, Fallback fallback) {
         Migration open = guest.migration();
-        Reason why = open.failure() == null ? reported : Reason.of("migration-given-up", "%s", open.failure());
-        fail(turn, guest, Stage.ENDED, why, open.source().node());
+        boolean wasGivenUp = open.failure() != null;
+        Reason why = wasGivenUp ? Reason.of("migration-given-up", "%s", open.failure()) : reported;
+        endAsFailed(turn, guest, why, open.source().node());
         stopTarget(turn, guest);
         Move move = guest.move();
         if (move != null) {
-            boolean leaves = isImpossible && !move.onlyLive() && open.failure() == null
-                    || hasToLeave(turn.state(), move, open.source());
-            endLiveMove(turn, guest, why, leaves);
+            boolean fallsBackToCold = fallback == Fallback.COLD_MOVE && !move.onlyLive() && !wasGivenUp;
+            endLiveMove(turn, guest, why, fallsBackToCold || hasToLeave(turn.state(), move, open.source()));
         }
-        return true;
     }
 
     private static void endLiveMove(Turn turn, GuestState guest, Reason why, boolean goesCold) {
-        Move move = guest.move();
         if (goesCold) {
             turn.decide(
                     Rule.PLACEMENT,
-                    new GuestEvent.MoveBegun(
-                            guest.name(), new Move(move.purpose(), move.to(), true, 0, move.cause(), false)));
+                    new GuestEvent.MoveBegun(guest.name(), guest.move().asCold()));
         } else {
-            turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+            dropMove(turn, Rule.PLACEMENT, guest, why);
         }
+    }
+
+    /** Ends the move with the guest where it was. */
+    private static void dropMove(Turn turn, Rule rule, GuestState guest, Reason why) {
+        turn.decide(rule, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
     }
 
     private static boolean hasToLeave(ClusterState state, Move move, Runner source) {
@@ -297,7 +338,8 @@ public final class Migrations {
         Optional<String> live = holders.stream()
                 .filter(node -> turn.state().node(node).isLive())
                 .min(Comparator.comparing(guest::isDamagedOn));
-        if (live.isEmpty() && !holders.isEmpty() && guest.isWanted() && !guest.lossAccepted()) {
+        boolean areAllHoldersAway = live.isEmpty() && !holders.isEmpty();
+        if (areAllHoldersAway && guest.isWanted() && !guest.lossAccepted()) {
             return Waits.waits(
                     turn,
                     guest,
@@ -315,24 +357,24 @@ public final class Migrations {
                         "the machine may have run on %s",
                         open.target().node()));
         Reason why = Reason.of("ended-in-migration", "the machine ended meanwhile");
-        fail(turn, guest, Stage.ENDED, why, live.orElse(holders.isEmpty() ? writer : holders.getFirst()));
+        endAsFailed(turn, guest, why, live.orElse(holders.isEmpty() ? writer : holders.getFirst()));
         if (guest.move() != null) {
-            turn.decide(Rule.PLACEMENT, why, text -> new GuestEvent.MoveEnded(guest.name(), false, text));
+            dropMove(turn, Rule.PLACEMENT, guest, why);
         }
         return true;
     }
 
-    private static boolean fail(Turn turn, GuestState guest, Stage stage, Reason why, String kept) {
+    /** @param keptVolume the node whose volume counts from now on */
+    private static void endAsFailed(Turn turn, GuestState guest, Reason why, String keptVolume) {
         turn.decide(
                 Rule.PLACEMENT,
                 why,
                 text -> new MirrorEvent.MigrationChanged(
-                        guest.name(), guest.migration().at(stage, text), kept));
-        return true;
+                        guest.name(), guest.migration().at(Stage.ENDED, text), keptVolume));
     }
 
-    private static boolean change(Turn turn, GuestState guest, Migration next, String kept) {
-        turn.decide(Rule.PLACEMENT, new MirrorEvent.MigrationChanged(guest.name(), next, kept));
-        return true;
+    /** Records a stage that does not yet choose between the two volumes. */
+    private static void change(Turn turn, GuestState guest, Migration next) {
+        turn.decide(Rule.PLACEMENT, new MirrorEvent.MigrationChanged(guest.name(), next, null));
     }
 }

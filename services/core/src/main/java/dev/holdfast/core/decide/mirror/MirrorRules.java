@@ -30,7 +30,7 @@ public final class MirrorRules {
     public static void hear(Turn turn, GuestState before, ReplicaReport.MirrorReport report) {
         Mirror mirror = report.mirror();
         Runner runner = new Runner(report.node(), report.incarnation(), mirror.epoch());
-        Migrations.runs(turn, before, runner);
+        Migrations.onRunning(turn, before, runner);
         GuestState guest = turn.state().guests().get(before.name());
         if (guest.runners().contains(runner)
                 && guest.lastWriter().epoch() == runner.epoch()

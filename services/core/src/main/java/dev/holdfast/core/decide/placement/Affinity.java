@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
  * the one that was placed last leads.
  */
 public final class Affinity {
+
+    /** The check of a group leaves out what QEMU itself takes. */
+    private static final int NO_QEMUS = 0;
 
     private Affinity() {}
 
@@ -33,7 +37,7 @@ public final class Affinity {
             return List.of();
         }
         List<GuestState> partners = new ArrayList<>();
-        own.forEach(name -> Optional.ofNullable(state.guests().get(name)).ifPresent(partners::add));
+        own.stream().map(state.guests()::get).filter(Objects::nonNull).forEach(partners::add);
         for (String name : naming) {
             GuestState other = state.guests().get(name);
             if (!own.contains(name) && rule.apply(other.spec().nodes()).contains(guest.name())) {
@@ -75,39 +79,70 @@ public final class Affinity {
         }
         List<GuestState> placed = placedPartners(state, guest);
         if (guest.hasNewestVolumeOn(node)) {
-            return placed.isEmpty()
-                            || placed.stream().anyMatch(other -> place(other).equals(node))
-                    ? null
-                    : notWith(node, placed.getFirst());
+            boolean mayStay = placed.isEmpty()
+                    || placed.stream().anyMatch(other -> place(other).equals(node));
+            return mayStay ? null : notWith(node, placed.getFirst());
         }
-        return refusalToJoin(state, guest, node, placed.isEmpty() ? null : placed.getFirst());
+        if (placed.isEmpty()) {
+            // After the loss of a node, it is better to start some of the group than none.
+            return leavesLiveNode(state, guest) ? refusalOfGroup(state, guest, node) : null;
+        }
+        return refusalBesideLeader(state, guest, node, placed.getFirst());
+    }
+
+    /** A guest goes to its leader's node. If it may lead the group away instead, it goes to a node that takes them all. */
+    private static Reason refusalBesideLeader(ClusterState state, GuestState guest, String node, GuestState leader) {
+        if (place(leader).equals(node)) {
+            return null;
+        }
+        return mayLeadAway(state, guest, place(leader)) ? refusalOfGroup(state, guest, node) : notWith(node, leader);
+    }
+
+    private static boolean mayLeadAway(ClusterState state, GuestState guest, String leadersNode) {
+        if (keepsFailingOn(guest, leadersNode)) {
+            return true;
+        }
+        if (!leavesLiveNode(state, guest)) {
+            return false;
+        }
+        boolean leavesLeadersNode = guest.hasNewestVolumeOn(leadersNode);
+        return leavesLeadersNode || refusalOfGroup(state, guest, leadersNode) != null;
+    }
+
+    private static boolean keepsFailingOn(GuestState guest, String node) {
+        boolean hasUsedUpRestarts = guest.attempts().relocations() > 0
+                || guest.attempts().usedUp(guest.spec().restart());
+        return hasUsedUpRestarts && guest.attempts().tried().contains(node);
+    }
+
+    /** Whether its newest volume is on a live node, so that going elsewhere is a move and no failover. */
+    private static boolean leavesLiveNode(ClusterState state, GuestState guest) {
+        return guest.lastWriter() != null
+                && guest.hasNewestVolumeOn(guest.lastWriter().node())
+                && state.node(guest.lastWriter().node()).isLive();
     }
 
     /**
-     * A guest that leaves a live node, or keeps failing, may lead the others to one that takes them all. After the loss of a node,
-     * some are better than none.
+     * As {@link #refusal}, for a guest that is supposed to leave its home. It knows one node for each guest, and no moves or
+     * failed starts. Alerts store the result, so a change needs a version of the rules.
+     *
+     * @param places the supposed node of each guest, by name
      */
-    private static Reason refusalToJoin(ClusterState state, GuestState guest, String node, GuestState leader) {
-        boolean failsThere = leader != null
-                && guest.attempts().tried().contains(place(leader))
-                && (guest.attempts().relocations() > 0
-                        || guest.attempts().usedUp(guest.spec().restart()));
-        boolean leaves = guest.lastWriter() != null
-                && guest.hasNewestVolumeOn(guest.lastWriter().node())
-                && state.node(guest.lastWriter().node()).isLive();
-        if (leader != null && place(leader).equals(node)) {
-            return null;
+    static Reason supposedRefusal(
+            ClusterState state, GuestState guest, String home, String node, Map<String, String> places) {
+        for (GuestState other : partners(state, guest, NodeRules::apart)) {
+            if (node.equals(places.get(other.name()))) {
+                return beside(node, other);
+            }
         }
-        if (failsThere) {
-            return refusalOfGroup(state, guest, node);
+        for (GuestState other : group(state, guest)) {
+            String place = places.get(other.name());
+            boolean isOnThirdNode = place != null && !place.equals(home) && !place.equals(node);
+            if (isOnThirdNode) {
+                return notWith(node, other);
+            }
         }
-        if (leader != null
-                && (!leaves
-                        || !guest.hasNewestVolumeOn(place(leader))
-                                && refusalOfGroup(state, guest, place(leader)) == null)) {
-            return notWith(node, leader);
-        }
-        return leaves ? refusalOfGroup(state, guest, node) : null;
+        return null;
     }
 
     /** The others of its group that have a live node, and are not leaving it; the one that was placed last first. */
@@ -116,9 +151,13 @@ public final class Affinity {
                 .skip(1)
                 .filter(other ->
                         place(other) != null && state.node(place(other)).isLive())
-                .filter(other -> other.move() == null || !(other.phase() instanceof GuestPhase.Stopping))
+                .filter(other -> !isStoppingForMove(other))
                 .sorted(Comparator.comparingLong(Affinity::placedAt).reversed())
                 .toList();
+    }
+
+    private static boolean isStoppingForMove(GuestState guest) {
+        return guest.move() != null && guest.phase() instanceof GuestPhase.Stopping;
     }
 
     private static long placedAt(GuestState guest) {
@@ -140,16 +179,24 @@ public final class Affinity {
     /** A guest that is about to start again where its volume is keeps that node from newcomers. */
     public static Reason refusalByApart(ClusterState state, GuestState guest, String node) {
         for (GuestState other : partners(state, guest, NodeRules::apart)) {
-            boolean isExpected = other.isWanted()
-                    && !guest.hasNewestVolumeOn(node)
-                    && (other.move() == null
-                            ? place(other) == null && other.hasNewestVolumeOn(node) && !other.isDamagedOn(node)
-                            : node.equals(other.move().to()));
-            if (other.mayRunOn(node) || (isExpected || node.equals(other.destination())) && !isOverdue(state, other)) {
+            boolean isNewcomer = !guest.hasNewestVolumeOn(node);
+            boolean claimsNode = node.equals(other.destination()) || (isNewcomer && isExpectedOn(other, node));
+            if (other.mayRunOn(node) || (claimsNode && !isOverdue(state, other))) {
                 return beside(node, other);
             }
         }
         return null;
+    }
+
+    /** Whether it is asked to move there, or is about to start again there. */
+    private static boolean isExpectedOn(GuestState guest, String node) {
+        if (!guest.isWanted()) {
+            return false;
+        }
+        if (guest.move() != null) {
+            return node.equals(guest.move().to());
+        }
+        return place(guest) == null && guest.hasNewestVolumeOn(node) && !guest.isDamagedOn(node);
     }
 
     /** It has waited for a required guest beyond its afterLimit, so it keeps no node: that guest may need the node itself. */
@@ -175,26 +222,31 @@ public final class Affinity {
             bytes += Candidates.takesRoomOn(member, node) ? 0 : member.machineBytes();
         }
         NodeReadiness readiness = state.node(node).readiness();
-        return readiness != null && bytes > state.load(node).machineBytes() && bytes > readiness.memoryBytes()
+        boolean needsMemory = bytes > state.load(node).machineBytes();
+        boolean lacksMemory =
+                needsMemory && readiness != null && ReadinessRules.bytesLeft(readiness, bytes, NO_QEMUS) < 0;
+        return lacksMemory
                 ? Reason.of("no-memory-for-group", "%s lacks the memory for all of them (rule together)", node)
                 : null;
     }
 
     private static Reason refusalOfMember(ClusterState state, GuestState member, String node) {
         Reason refusal = Candidates.refusalApartFromMemory(state, member, node);
-        if (refusal == null
-                && member.lastWriter() != null
-                && !member.hasNewestVolumeOn(node)
-                && !member.replicas().containsKey(node)) {
+        if (refusal != null) {
+            return refusal;
+        }
+        boolean hasCopyThere =
+                member.hasNewestVolumeOn(node) || member.replicas().containsKey(node);
+        if (member.lastWriter() != null && !hasCopyThere) {
             return Reason.of("no-replica", "%s holds no replica", node);
         }
-        if (refusal == null && member.hasNewestVolumeOn(node) && member.isDamagedOn(node)) {
+        if (member.hasNewestVolumeOn(node) && member.isDamagedOn(node)) {
             return StorageFaults.cause(member, node);
         }
-        if (refusal == null && member.lacks().containsKey(node)) {
+        if (member.lacks().containsKey(node)) {
             return Reason.of("node-lacks", "%s %s", node, member.lacks().get(node));
         }
-        return refusal != null ? refusal : refusalByApart(state, member, node);
+        return refusalByApart(state, member, node);
     }
 
     /** Nodes with fresh replicas of its group first, then those that take all of it, then those with its mirrors. */
@@ -243,27 +295,36 @@ public final class Affinity {
                         member.name(),
                         node);
             }
-            for (GuestState other :
-                    member.isWanted() ? partners(state, member, NodeRules::apart) : List.<GuestState>of()) {
-                if (node.equals(place(other))
-                        || other.isWanted() && other.spec().nodes().allowed().equals(List.of(node))) {
-                    return member == guest
-                            ? Reason.of("must-run-apart", "it must run apart from %s", other.name())
-                            : Reason.of(
-                                    "partner-must-run-apart",
-                                    "its partner %s must run apart from %s",
-                                    member.name(),
-                                    other.name());
-                }
+            Reason apart = member.isWanted() ? brokenApart(state, guest, member, node) : null;
+            if (apart != null) {
+                return apart;
             }
         }
-        return placedPartners(state, guest).stream()
-                .limit(1)
-                .filter(leader -> !place(leader).equals(node)
-                        && (placedAt(leader) > placedAt(guest) || refusalOfGroup(state, guest, node) != null))
-                .findFirst()
-                .map(Affinity::partnerElsewhere)
-                .orElse(null);
+        List<GuestState> placed = placedPartners(state, guest);
+        if (placed.isEmpty() || place(placed.getFirst()).equals(node)) {
+            return null;
+        }
+        GuestState leader = placed.getFirst();
+        boolean mustFollow = placedAt(leader) > placedAt(guest) || refusalOfGroup(state, guest, node) != null;
+        return mustFollow ? partnerElsewhere(leader) : null;
+    }
+
+    /** The rule apart that a member of the guest's group breaks on the node; null for none. */
+    private static Reason brokenApart(ClusterState state, GuestState guest, GuestState member, String node) {
+        for (GuestState other : partners(state, member, NodeRules::apart)) {
+            boolean canRunOnlyThere =
+                    other.isWanted() && other.spec().nodes().allowed().equals(List.of(node));
+            if (node.equals(place(other)) || canRunOnlyThere) {
+                return member == guest
+                        ? Reason.of("must-run-apart", "it must run apart from %s", other.name())
+                        : Reason.of(
+                                "partner-must-run-apart",
+                                "its partner %s must run apart from %s",
+                                member.name(),
+                                other.name());
+            }
+        }
+        return null;
     }
 
     public static Reason partnerElsewhere(GuestState partner) {

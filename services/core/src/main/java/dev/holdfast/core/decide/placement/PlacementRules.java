@@ -4,6 +4,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** The rules of {@link Candidates}, for a placement that is only supposed. The caller counts guests and memory. */
@@ -14,6 +15,13 @@ public final class PlacementRules {
     /** Why the node would not take the guest even with a replica and enough memory; null if it would. Alerts store it. */
     public static String refusal(ClusterState state, GuestState guest, String node) {
         Reason refusal = Candidates.refusalApartFromMemory(state, guest, node);
+        return refusal == null ? null : refusal.originalText();
+    }
+
+    /** See {@link Affinity#supposedRefusal}. Alerts store it. */
+    public static String refusalByRule(
+            ClusterState state, GuestState guest, String home, String node, Map<String, String> places) {
+        Reason refusal = Affinity.supposedRefusal(state, guest, home, node, places);
         return refusal == null ? null : refusal.originalText();
     }
 

@@ -139,12 +139,14 @@ public final class ReadinessRules {
         if (readiness == null || guest.machineBytes() == 0 || Candidates.takesRoomOn(guest, node)) {
             return null;
         }
-        long missing = state.load(node).machineBytes()
-                + guest.machineBytes()
-                + MachineHost.QEMU_BYTES
-                - readiness.memoryBytes();
+        long missing = -bytesLeft(readiness, state.load(node).machineBytes() + guest.machineBytes(), 1);
         return missing > 0
                 ? Reason.of("memory-missing", "%s lacks %s of memory", node, ByteSizeText.of(missing))
                 : null;
+    }
+
+    /** What a node that reported this has left beside those machines and so many processes of QEMU; negative if it lacks memory. */
+    public static long bytesLeft(NodeReadiness readiness, long machineBytes, int qemus) {
+        return readiness.memoryBytes() - machineBytes - qemus * MachineHost.QEMU_BYTES;
     }
 }

@@ -39,7 +39,7 @@ public final class HostReports {
             }
             takeAddresses(turn, guest.name(), report);
         }
-        RebootRules.hear(turn, report);
+        RebootRules.onReport(turn, report);
     }
 
     private static void takeAddresses(Turn turn, String name, HostReport report) {

@@ -26,23 +26,32 @@ import java.util.stream.Collectors;
 /** The whole cluster off and on. Placement stops the guests in order, and starts none while the stop lasts. */
 final class StopRules {
 
-    /** For the last copies. */
-    static final Duration ON_BATTERY = Duration.ofMinutes(1);
+    /** How long the last copies may take, on battery and on mains. */
+    static final Duration COPY_TIMEOUT_ON_BATTERY = Duration.ofMinutes(1);
 
-    private static final Duration ON_MAINS = Duration.ofMinutes(10);
-
+    private static final Duration COPY_TIMEOUT_ON_MAINS = Duration.ofMinutes(10);
     /** A host that was told to go off, and is still there after this, stays. */
-    private static final Duration GOES_OFF_WITHIN = Duration.ofMinutes(5);
+    private static final Duration POWER_OFF_TIMEOUT = Duration.ofMinutes(5);
+
+    /** Who wants the stop. All but the first also switch the hosts off. */
+    enum Cause {
+        PERSON,
+        PERSON_WITH_POWER_OFF,
+        UPS,
+        /** A low battery adds the power-off to a person's stop. */
+        PERSON_AND_UPS
+    }
 
     private StopRules() {}
 
     static Answer stop(Turn turn, String who, boolean powerOff) {
         ClusterState state = turn.state();
-        // A host whose command has failed may try again.
+        // A repeated power-off is not checked, so that a host whose command has failed may try again.
         boolean isRepeated =
                 state.plans().stop() != null && state.plans().stop().powerOff();
-        List<String> unwilling =
-                PlanRules.nodes(state, node -> powerOff && !isRepeated && node.isLive() && !mayPowerOff(state, node));
+        List<String> unwilling = powerOff && !isRepeated
+                ? PlanRules.nodes(state, node -> node.isLive() && !mayPowerOff(state, node))
+                : List.of();
         if (!unwilling.isEmpty()) {
             return Answer.no(Reason.of(
                     "power-off-not-allowed",
@@ -51,10 +60,13 @@ final class StopRules {
         }
         return isGoingOff(state)
                 ? Answer.yes(Reason.of("already-going-off", "the hosts are going off already"))
-                : begin(turn, who, true, false, powerOff);
+                : begin(turn, who, powerOff ? Cause.PERSON_WITH_POWER_OFF : Cause.PERSON);
     }
 
-    static Answer begin(Turn turn, String who, boolean byPerson, boolean byUps, boolean powerOff) {
+    static Answer begin(Turn turn, String who, Cause cause) {
+        boolean byPerson = cause != Cause.UPS;
+        boolean byUps = cause == Cause.UPS || cause == Cause.PERSON_AND_UPS;
+        boolean powerOff = cause != Cause.PERSON;
         return PlanRules.accept(
                 turn,
                 Reason.of("stop-begun", "%s stops the whole cluster", who),
@@ -89,14 +101,12 @@ final class StopRules {
 
     static boolean isGoingOff(ClusterState state) {
         ClusterStop stop = state.plans().stop();
-        return stop != null
-                && !PlanRules.hasPassed(state, stop.since(), GOES_OFF_WITHIN)
-                && !PlanRules.nodes(
-                                state,
-                                node -> node.isLive()
-                                        && stop.switchesOff(node.name(), node.incarnation())
-                                        && mayPowerOff(state, node))
-                        .isEmpty();
+        if (stop == null || PlanRules.hasPassed(state, stop.since(), POWER_OFF_TIMEOUT)) {
+            return false;
+        }
+        Predicate<NodeState> isYetToGoOff =
+                node -> node.isLive() && stop.switchesOff(node.name(), node.incarnation()) && mayPowerOff(state, node);
+        return !PlanRules.nodes(state, isYetToGoOff).isEmpty();
     }
 
     private static boolean mayPowerOff(ClusterState state, NodeState node) {
@@ -115,7 +125,8 @@ final class StopRules {
         Predicate<NodeState> isBack = node ->
                 node.isLive() && node.incarnation().boot() > stop.boots().getOrDefault(node.name(), -1L);
         if (PlanRules.isMajority(state, isBack)) {
-            if (state.coldStart() == null && !isGoingOff(state) && UpsRules.allowsStart(state, stop)) {
+            boolean mayStart = state.coldStart() == null && !isGoingOff(state) && UpsRules.allowsStart(state, stop);
+            if (mayStart) {
                 end(
                         turn,
                         Reason.of("hosts-booted", "%s have booted", String.join(", ", PlanRules.nodes(state, isBack))));
@@ -127,23 +138,29 @@ final class StopRules {
                     stop,
                     Stage.COPYING,
                     Reason.of("stop-copying", "the guests have stopped; last copies are made"));
-            state.guests().values().forEach(guest -> copy(turn, guest));
+            state.guests().values().forEach(guest -> orderLastCopies(turn, guest));
         } else if (stop.stage() == Stage.COPYING) {
-            finish(turn, stop);
+            finishIfCopied(turn, stop);
         }
     }
 
     private static boolean isYetToStop(ClusterState state, GuestState guest) {
-        return guest.requested() != RequestedState.IGNORED
-                && !(guest.phase() instanceof GuestPhase.Errored)
+        boolean isManaged =
+                guest.requested() != RequestedState.IGNORED && !(guest.phase() instanceof GuestPhase.Errored);
+        return isManaged
                 && guest.runners().stream()
                         .map(runner -> state.node(runner.node()))
-                        // A suspect is soon back or fenced, unless it is disarmed.
-                        .anyMatch(node -> node.isLive() || node.liveness() == Liveness.SUSPECT && !node.isDisarmed());
+                        .anyMatch(StopRules::isWaitedFor);
     }
 
-    private static void copy(Turn turn, GuestState guest) {
-        for (String target : lacking(turn.state(), guest)) {
+    /** A suspect node is soon back or fenced, unless it is disarmed. */
+    private static boolean isWaitedFor(NodeState node) {
+        boolean isSoonDecided = node.liveness() == Liveness.SUSPECT && !node.isDisarmed();
+        return node.isLive() || isSoonDecided;
+    }
+
+    private static void orderLastCopies(Turn turn, GuestState guest) {
+        for (String target : lackingLastCopy(turn.state(), guest)) {
             NodeState writer = turn.state().node(guest.lastWriter().node());
             turn.decide(
                     Rule.OPERATOR,
@@ -158,47 +175,53 @@ final class StopRules {
     }
 
     /** The nodes that can get the last copy of a stopped guest, and do not have it. */
-    private static List<String> lacking(ClusterState state, GuestState guest) {
+    private static List<String> lackingLastCopy(ClusterState state, GuestState guest) {
+        if (!canSendLastCopy(state, guest)) {
+            return List.of();
+        }
+        return PlanRules.nodes(state, node -> canTakeLastCopy(guest, node) && !holdsLastCopy(guest, node.name()));
+    }
+
+    private static boolean canSendLastCopy(ClusterState state, GuestState guest) {
         String writer = guest.lastWriter() == null ? null : guest.lastWriter().node();
-        boolean hasOne = guest.isWanted()
-                && guest.phase() instanceof GuestPhase.Idle
-                && guest.runners().isEmpty()
+        boolean hasStopped =
+                guest.phase() instanceof GuestPhase.Idle && guest.runners().isEmpty();
+        return guest.isWanted()
+                && hasStopped
                 && !guest.replication().isPaused()
                 && guest.hasNewestVolumeOn(writer)
                 && state.node(writer).isLive()
                 && !guest.asideAsked().containsKey(writer);
-        return PlanRules.nodes(
-                state,
-                node -> hasOne
-                        && node.isLive()
-                        && node.poolTrouble() == null
-                        && !guest.liveCopies().contains(node.name())
-                        && guest.isTarget(node.name())
-                        && !holdsLast(guest, node.name()));
     }
 
-    private static boolean holdsLast(GuestState guest, String node) {
+    private static boolean canTakeLastCopy(GuestState guest, NodeState node) {
+        return node.isLive()
+                && node.poolTrouble() == null
+                && !guest.liveCopies().contains(node.name())
+                && guest.isTarget(node.name());
+    }
+
+    private static boolean holdsLastCopy(GuestState guest, String node) {
         return guest.replicas().containsKey(node)
                 && guest.plan().isFinal(guest.replicas().get(node), guest.finalSnapshot());
     }
 
-    private static void finish(Turn turn, ClusterStop stop) {
+    private static void finishIfCopied(Turn turn, ClusterStop stop) {
         ClusterState state = turn.state();
-        if (state.guests().values().stream()
-                        .allMatch(guest -> lacking(state, guest).isEmpty())
-                || PlanRules.hasPassed(
-                        state,
-                        stop.since(),
-                        PlanRules.nodes(state, node -> state.plans().ups(node).isOnBattery())
-                                                .isEmpty()
-                                        && !stop.byUps()
-                                ? ON_MAINS
-                                : ON_BATTERY)) {
+        boolean isAllCopied = state.guests().values().stream()
+                .allMatch(guest -> lackingLastCopy(state, guest).isEmpty());
+        if (isAllCopied || PlanRules.hasPassed(state, stop.since(), copyTimeout(state, stop))) {
             advance(turn, stop, Stage.STOPPED, ClusterStop.outcome(state));
         }
     }
 
-    private static void advance(Turn turn, ClusterStop stop, Stage stage, Reason says) {
+    private static Duration copyTimeout(ClusterState state, ClusterStop stop) {
+        List<String> onBattery =
+                PlanRules.nodes(state, node -> state.plans().ups(node).isOnBattery());
+        return stop.byUps() || !onBattery.isEmpty() ? COPY_TIMEOUT_ON_BATTERY : COPY_TIMEOUT_ON_MAINS;
+    }
+
+    private static void advance(Turn turn, ClusterStop stop, Stage stage, Reason reason) {
         ClusterState state = turn.state();
         Map<String, Long> boots = new HashMap<>(boots(state));
         if (stage == Stage.STOPPED && stop.byUps()) {
@@ -208,7 +231,7 @@ final class StopRules {
         }
         turn.decide(
                 Rule.OPERATOR,
-                says,
+                reason,
                 text -> new PlanEvent.StopChanged(
                         new ClusterStop(
                                 stop.who(),

@@ -19,31 +19,33 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What follows from low batteries: the stop of the cluster if they cost its majority, and otherwise a drain. */
 final class UpsRules {
 
-    /** For a host to go off. */
-    private static final Duration POWER_OFF = Duration.ofMinutes(1);
+    /** How long a host takes to go off. */
+    private static final Duration POWER_OFF_TIME = Duration.ofMinutes(1);
 
-    /** By then other hosts on the same UPS have noticed too, and the cluster stops instead. */
-    private static final Duration ALONE_AFTER = Duration.ofSeconds(20);
+    /** A low battery drains its node only after this. If other hosts share the UPS, the cluster has begun to stop by then. */
+    private static final Duration DRAIN_DELAY = Duration.ofSeconds(20);
 
     /** The clock moves in steps of about a second, unless the log stood still. */
-    private static final Duration STALL = Duration.ofSeconds(5);
+    private static final Duration LONGEST_CLOCK_STEP = Duration.ofSeconds(5);
 
     private UpsRules() {}
 
     /** How long the stop of the cluster may take: the longest chain of stops, the last copies, and the hosts. */
     static Duration needed(ClusterState state) {
         Map<String, Duration> known = new HashMap<>();
-        return longest(state, state.guests().values().stream(), known)
-                .plus(StopRules.ON_BATTERY)
-                .plus(POWER_OFF);
+        return longestStopChain(state, state.guests().values().stream(), known)
+                .plus(StopRules.COPY_TIMEOUT_ON_BATTERY)
+                .plus(POWER_OFF_TIME);
     }
 
-    private static Duration longest(ClusterState state, Stream<GuestState> guests, Map<String, Duration> known) {
+    private static Duration longestStopChain(
+            ClusterState state, Stream<GuestState> guests, Map<String, Duration> known) {
         return guests.filter(guest -> !guest.runners().isEmpty())
                 .map(guest -> {
                     if (!known.containsKey(guest.name())) {
@@ -51,7 +53,7 @@ final class UpsRules {
                                 guest.name(),
                                 guest.spec()
                                         .stopGrace()
-                                        .plus(longest(state, GuestOrdering.successors(state, guest), known)));
+                                        .plus(longestStopChain(state, GuestOrdering.successors(state, guest), known)));
                     }
                     return known.get(guest.name());
                 })
@@ -61,7 +63,7 @@ final class UpsRules {
 
     /** The power may have returned while the log stood still, and that report may still be on its way. */
     static void discountStall(Turn turn, Duration passed) {
-        if (passed.compareTo(STALL) <= 0 || !turn.state().hasRules(RulesVersion.V4)) {
+        if (passed.compareTo(LONGEST_CLOCK_STEP) <= 0 || !turn.state().hasRules(RulesVersion.V4)) {
             return;
         }
         turn.state().plans().hosts().forEach((node, host) -> {
@@ -82,28 +84,33 @@ final class UpsRules {
         ClusterState state = turn.state();
         Plans plans = state.plans();
         ClusterStop stop = plans.stop();
-        List<String> low = PlanRules.nodes(
-                state,
-                node -> node.isLive()
-                        && plans.host(node)
-                                .filter(host -> host.facts().ups() == UpsStatus.LOW
-                                        && host.hasLasted(state.clock().now()))
-                                .isPresent());
-        boolean isLost = !low.isEmpty()
+        List<String> low = PlanRules.nodes(state, node -> hasLastingLowBattery(state, node));
+        boolean losesMajority = !low.isEmpty()
                 && !PlanRules.isMajority(state, node -> node.mayRunWhatItNames() && !low.contains(node.name()));
-        if (isLost && (stop == null || !stop.powerOff())) {
-            StopRules.begin(
-                    turn,
-                    stop == null ? "the low UPS of " + String.join(", ", low) : stop.who(),
-                    stop != null,
-                    true,
-                    true);
-        } else if (stop != null && stop.byUps() && hasPowerAgain(state) && mayWithdraw(state, stop)) {
+        boolean isStoppedByUps = stop != null && stop.byUps();
+        if (losesMajority && stop == null) {
+            StopRules.begin(turn, "the low UPS of " + String.join(", ", low), StopRules.Cause.UPS);
+        } else if (losesMajority && !stop.powerOff()) {
+            StopRules.begin(turn, stop.who(), StopRules.Cause.PERSON_AND_UPS);
+        } else if (isStoppedByUps && hasPowerAgain(state) && mayWithdraw(state, stop)) {
             withdraw(turn, stop);
         }
         for (String node : plans.hosts().keySet()) {
-            plans.host(state.node(node)).ifPresent(host -> drain(turn, state.node(node), host));
+            plans.host(state.node(node)).ifPresent(host -> drainOrReopen(turn, state.node(node), host));
         }
+    }
+
+    private static boolean hasLastingLowBattery(ClusterState state, NodeState node) {
+        return isLiveHost(
+                state,
+                node,
+                host -> host.facts().ups() == UpsStatus.LOW
+                        && host.hasLasted(state.clock().now()));
+    }
+
+    /** Whether the node is live, and its host has reported something that passes the test. */
+    private static boolean isLiveHost(ClusterState state, NodeState node, Predicate<HostState> test) {
+        return node.isLive() && state.plans().host(node).filter(test).isPresent();
     }
 
     /** What a person has stopped does not start again only because the power returns. */
@@ -111,7 +118,7 @@ final class UpsRules {
         if (!stop.byPerson()) {
             StopRules.end(turn, Reason.of("power-back", "the power is back"));
         } else if (stop.stage() != ClusterStop.Stage.STOPPED) {
-            StopRules.begin(turn, stop.who(), true, false, false);
+            StopRules.begin(turn, stop.who(), StopRules.Cause.PERSON);
         }
     }
 
@@ -122,43 +129,32 @@ final class UpsRules {
 
     /** Whether a majority could carry its guests through another outage, after a stop that a UPS caused. */
     static boolean allowsStart(ClusterState state, ClusterStop stop) {
-        return !stop.byUps()
-                || !state.hasRules(RulesVersion.V4)
-                || PlanRules.isMajority(
-                        state,
-                        node -> node.isLive()
-                                && state.plans()
-                                        .host(node)
-                                        .filter(host -> !host.facts().ups().isOnBattery()
-                                                && !host.facts().charging())
-                                        .isPresent());
+        boolean awaitsCharge = stop.byUps() && state.hasRules(RulesVersion.V4);
+        return !awaitsCharge || PlanRules.isMajority(state, node -> isLiveHost(state, node, UpsRules::isCharged));
     }
 
-    /** After the hosts were off, the stop ends as any other does. */
+    private static boolean isCharged(HostState host) {
+        return !host.facts().ups().isOnBattery() && !host.facts().charging();
+    }
+
+    /** False during a cold start: if the hosts were off, the stop ends by the rule of {@link StopRules#step}. */
     private static boolean hasPowerAgain(ClusterState state) {
         return state.coldStart() == null
                 && !StopRules.isGoingOff(state)
-                && PlanRules.isMajority(
-                        state,
-                        node -> node.isLive()
-                                && state.plans()
-                                        .host(node)
-                                        .filter(UpsRules::hasMains)
-                                        .isPresent());
+                && PlanRules.isMajority(state, node -> isLiveHost(state, node, UpsRules::hasMains));
     }
 
     private static boolean hasMains(HostState host) {
         return host.facts().ups() == UpsStatus.ONLINE || host.facts().ups() == UpsStatus.NONE;
     }
 
-    private static void drain(Turn turn, NodeState node, HostState host) {
+    private static void drainOrReopen(Turn turn, NodeState node, HostState host) {
         boolean isDue = host.facts().ups() == UpsStatus.LOW
-                && PlanRules.hasPassed(turn.state(), host.since(), ALONE_AFTER)
+                && PlanRules.hasPassed(turn.state(), host.since(), DRAIN_DELAY)
                 && node.isLive();
-        if (isDue
-                && !host.drained()
-                && !node.maintenance()
-                && turn.state().plans().stop() == null) {
+        boolean isInService =
+                !host.drained() && !node.maintenance() && turn.state().plans().stop() == null;
+        if (isDue && isInService) {
             turn.decide(
                     Rule.OWN_REPORT,
                     Reason.of("drained-on-battery", "%s is drained, because its UPS is nearly empty", node.name()),

@@ -50,7 +50,7 @@ public final class GuestReports {
     }
 
     private static void onStarted(Turn turn, GuestState guest, Runner runner) {
-        Migrations.runs(turn, guest, runner);
+        Migrations.onRunning(turn, guest, runner);
         if (guest.phase() instanceof GuestPhase.Starting starting && starting.runner().equals(runner)) {
             turn.decide(Rule.OWN_REPORT, new GuestEvent.StartConfirmed(guest.name(), runner));
             endMove(turn, guest, runner);

@@ -42,7 +42,7 @@ public final class ReplicaReports {
         }
         turn.observe(state -> Observation.copying(state, report));
         if (!guest.snapshots().isEmpty()) {
-            SnapshotRules.hear(turn, guest, report);
+            SnapshotRules.onReport(turn, guest, report);
         }
         switch (report) {
             case ReplicaReport.Replicated replicated ->
@@ -54,7 +54,7 @@ public final class ReplicaReports {
             case ReplicaReport.SetAsideDone done -> onSetAside(turn, guest, done);
             case ReplicaReport.DropAsideDone done -> onDropped(turn, guest, done);
             case ReplicaReport.MirrorReport mirror -> MirrorRules.hear(turn, guest, mirror);
-            case ReplicaReport.MigrationReport migration -> Migrations.hear(turn, guest, migration);
+            case ReplicaReport.MigrationReport migration -> Migrations.onReport(turn, guest, migration);
             case ReplicaReport.Scrubbed scrubbed -> ScrubRules.hear(turn, guest, scrubbed);
             case ReplicaReport.DiskSizes sizes -> turn.observe(state -> StorageFold.measured(state, sizes));
             case ReplicaReport.SetAsideFailed _, ReplicaReport.DropAsideFailed _, ReplicaReport.SnapshotDropped _,

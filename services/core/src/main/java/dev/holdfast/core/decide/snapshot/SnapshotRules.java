@@ -102,7 +102,7 @@ public final class SnapshotRules {
                 && guest.requested() != RequestedState.STARTED;
     }
 
-    /** As for a move, but nothing is promoted. The other targets get it when the guest runs again. */
+    /** Orders a last snapshot as a move does, but promotes nothing. The other targets get it when the guest runs again. */
     private static Answer takeStopped(Turn turn, GuestState guest) {
         if (guest.lastWriter() == null) {
             return Answer.no(Reason.of("no-volume", "%s has never run, so it has no volume yet", guest.name()));
@@ -147,31 +147,32 @@ public final class SnapshotRules {
     }
 
     /** A report about a guest that has named snapshots. */
-    public static void hear(Turn turn, GuestState guest, ReplicaReport report) {
+    public static void onReport(Turn turn, GuestState guest, ReplicaReport report) {
         if (report instanceof ReplicaReport.Replicated replicated) {
             turn.observe(state -> SnapshotFold.replicated(state, guest.name(), replicated));
         }
-        boolean ofStopped = isStopped(guest) && guest.hasNewestVolumeOn(report.node());
+        boolean isFromStoppedVolume = isStopped(guest) && guest.hasNewestVolumeOn(report.node());
         for (NamedSnapshot wanted :
                 guest.snapshots().stream().filter(each -> !each.isTaken()).toList()) {
             switch (report) {
                 case ReplicaReport.SnapshotTaken taken
                 when wanted.command().equals(taken.command())
-                        || ofStopped
+                        || isFromStoppedVolume
                                 && taken.last()
                                 && taken.snapshot().epoch()
-                                        >= guest.lastWriter().epoch() -> name(turn, guest, wanted, taken);
+                                        >= guest.lastWriter().epoch() -> markTaken(turn, guest, wanted, taken);
                 case ReplicaReport.SnapshotDropped dropped
                 when wanted.command().equals(dropped.command()) -> giveUp(turn, guest, wanted, dropped.reason());
                 case ReplicaReport.ReplicationFailed failed
-                when ofStopped && failed.snapshot() == null -> giveUp(turn, guest, wanted, failed.reason());
+                when isFromStoppedVolume && failed.snapshot() == null -> giveUp(turn, guest, wanted, failed.reason());
                 default -> {}
             }
         }
     }
 
-    /** A target may have reported it first. */
-    private static void name(Turn turn, GuestState guest, NamedSnapshot wanted, ReplicaReport.SnapshotTaken taken) {
+    /** A target may have reported its copy before the writer reported the snapshot. It counts as a holder too. */
+    private static void markTaken(
+            Turn turn, GuestState guest, NamedSnapshot wanted, ReplicaReport.SnapshotTaken taken) {
         if (IncompleteSnapshots.isRefused(turn.state(), taken)) {
             giveUp(turn, guest, wanted, taken.hookFailure());
             return;
