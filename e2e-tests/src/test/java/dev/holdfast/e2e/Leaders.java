@@ -3,21 +3,18 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.lab.roles.TopicLeaders;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.setup.local.NodeProcess.Role;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
@@ -38,18 +35,20 @@ final class Leaders {
     private final TestCluster cluster;
     private final ClusterConfig config;
     private final Admin admin;
+    private final TopicLeaders topics;
 
     Leaders(TestCluster cluster) {
         this.cluster = cluster;
         this.config = cluster.machines().config();
         this.admin = cluster.access().admin();
+        this.topics = new TopicLeaders(admin, config);
     }
 
     /** Gives each topic another leader than the one before, Kafka's own topics included. */
     void scatter() throws ExecutionException, InterruptedException {
         List<Integer> order = new ArrayList<>(config.voters().stream().map(config::idOf).toList());
         Map<TopicPartition, Optional<NewPartitionReassignment>> leaders = new HashMap<>();
-        for (TopicDescription topic : all()) {
+        for (TopicDescription topic : topics.all()) {
             order.addLast(order.removeFirst());
             leaders.put(new TopicPartition(topic.name(), 0), Optional.of(new NewPartitionReassignment(List.copyOf(order))));
         }
@@ -67,20 +66,13 @@ final class Leaders {
 
     /** Waits until every topic has that many copies in sync. */
     void awaitCopies(int number) {
-        cluster.await(number + " copies of every topic", PATIENCE.multipliedBy(2), () -> {
-            try {
-                return all().stream().allMatch(topic -> topic.partitions().getFirst().isr().size() == number);
-            } catch (ExecutionException notNow) {
-                return false;
-            } catch (InterruptedException ending) {
-                throw new IllegalStateException(ending);
-            }
-        });
+        await(number + " copies of every topic", PATIENCE.multipliedBy(2), () -> Optional.of(topics.all())
+                .filter(all -> all.stream().allMatch(topic -> topic.partitions().getFirst().isr().size() == number)));
     }
 
     /** For each topic how many copies acknowledge a record. */
     List<String> leastInSync() throws ExecutionException, InterruptedException {
-        return admin.describeConfigs(all().stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name())).toList())
+        return admin.describeConfigs(topics.all().stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name())).toList())
                 .all().get().values().stream()
                 .map(settings -> settings.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).value())
                 .toList();
@@ -88,34 +80,12 @@ final class Leaders {
 
     /** Waits until the controller leads everything, and all replicas are in sync. */
     String awaitTogether() {
-        AtomicReference<String> leader = new AtomicReference<>();
-        cluster.await("one node leads everything", PATIENCE, () -> {
-            leader.set(whoLeadsAll().orElse(null));
-            return leader.get() != null;
-        });
-        return leader.get();
-    }
-
-    Optional<String> whoLeadsAll() {
-        try {
-            String controller = controller();
-            Set<String> leaders = new TreeSet<>();
-            for (TopicDescription topic : all()) {
-                var partition = topic.partitions().getFirst();
-                boolean whole = partition.leader() != null && partition.isr().size() == partition.replicas().size();
-                leaders.add(whole ? config.nodeOf(partition.leader().id()) : "nobody");
-            }
-            return leaders.equals(Set.of(controller)) ? Optional.of(controller) : Optional.empty();
-        } catch (ExecutionException notNow) {
-            return Optional.empty();
-        } catch (InterruptedException ending) {
-            throw new IllegalStateException(ending);
-        }
+        return await("one node leads everything", PATIENCE, topics::leaderOfAll);
     }
 
     /** Has the nodes elect controllers until it is that one, by freezing the present one for less than its guard bears. */
     private void makeController(String node) throws InterruptedException, ExecutionException {
-        for (int election = 1; !controller().equals(node); election++) {
+        for (int election = 1; !topics.controller().equals(Optional.of(node)); election++) {
             assertThat(election).as("elections of a controller, none of which " + node + " has won").isLessThan(MOST_ELECTIONS);
             String present = awaitController();
             NodeProcess frozen = cluster.processes().node(present).process(Role.NODE);
@@ -143,27 +113,24 @@ final class Leaders {
     }
 
     String awaitController() {
-        AtomicReference<String> present = new AtomicReference<>();
-        cluster.await("there is a controller", PATIENCE, () -> {
+        return await("there is a controller", PATIENCE, topics::controller);
+    }
+
+    private interface Question<T> {
+        Optional<T> ask() throws ExecutionException;
+    }
+
+    /** Asks the brokers until they have an answer. */
+    private <T> T await(String what, Duration within, Question<T> question) {
+        AtomicReference<T> answer = new AtomicReference<>();
+        cluster.await(what, within, () -> {
             try {
-                present.set(controller());
-                return !present.get().equals("nobody");
+                question.ask().ifPresent(answer::set);
+                return answer.get() != null;
             } catch (ExecutionException notNow) {
                 return false;
-            } catch (InterruptedException ending) {
-                throw new IllegalStateException(ending);
             }
         });
-        return present.get();
-    }
-
-    private String controller() throws ExecutionException, InterruptedException {
-        int id = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
-        return id < 1 ? "nobody" : config.nodeOf(id);
-    }
-
-    private Collection<TopicDescription> all() throws ExecutionException, InterruptedException {
-        return admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
-                .allTopicNames().get().values();
+        return answer.get();
     }
 }

@@ -126,15 +126,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts three nodes with profile fast on data of an older release, with a guest of that name among it. */
     static TestCluster onData(Path data, String guest) {
-        TestCluster test = new TestCluster(data.getParent(), SharedMachines.on(data, data.resolveSibling("evidence")), guest);
-        try {
-            test.bringUp();
-            test.isForOthers = true;
-            return test;
-        } catch (RuntimeException | AssertionError failed) {
-            test.close();
-            throw failed;
-        }
+        return new TestCluster(data.getParent(), SharedMachines.on(data, data.resolveSibling("evidence")), guest).started(_ -> { });
     }
 
     /** As {@link #withDatabase(String, Duration)}, on nodes that an older release has started. */
@@ -150,12 +142,7 @@ final class TestCluster implements AutoCloseable {
     /** As {@link #withDatabase(String, Duration, RestartPolicy)}, on such nodes. */
     static TestCluster withDatabase(
             String name, Duration interval, RestartPolicy restart, Blueprint blueprint) {
-        try {
-            Path folder = newFolder(name);
-            return withDatabase(new TestCluster(folder, SharedMachines.like(blueprint, folder), name), interval, restart);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return withDatabase(shared(name, blueprint), interval, restart);
     }
 
     /**
@@ -164,17 +151,13 @@ final class TestCluster implements AutoCloseable {
      * @param beforeStart prepares them
      */
     static TestCluster ofItsOwn(String name, Blueprint blueprint, Consumer<LocalMachines> beforeStart) {
-        try {
-            SharedMachines.end();
-            Path folder = newFolder(name);
-            LocalMachines machines = SharedMachines.like(blueprint, folder);
-            beforeStart.accept(machines);
-            TestCluster test = withDatabase(new TestCluster(folder, machines, name), Duration.ofSeconds(3), RestartPolicy.DEFAULT);
-            test.keepFromOthers();
-            return test;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        SharedMachines.end();
+        Path folder = newFolder(name);
+        LocalMachines machines = SharedMachines.like(blueprint, folder);
+        beforeStart.accept(machines);
+        TestCluster test = withDatabase(new TestCluster(folder, machines, name), Duration.ofSeconds(3), RestartPolicy.DEFAULT);
+        test.keepFromOthers();
+        return test;
     }
 
     /** As {@link #withDatabase(String, Duration)}, each node in a container of its own. */
@@ -191,28 +174,10 @@ final class TestCluster implements AutoCloseable {
 
     /** As {@link #withDatabase(String, Duration)}, with another guest of the demo instead of the database. */
     static TestCluster with(DemoGuest guest, Duration interval) {
-        TestCluster test;
-        try {
-            Path folder = newFolder(guest.name());
-            test = new TestCluster(folder, SharedMachines.like(Blueprint.of(3, "fast"), folder), guest.name());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        try {
-            test.bringUp();
-            test.decidedBefore = test.decided().mapToLong(Decision::sequence).max().orElse(0);
+        return shared(guest.name(), Blueprint.of(3, "fast")).started(test -> {
             guest.prepare(test.processes());
-            Operator.Answer answer = new Operator(test.access, "tester", "end-to-end test", Duration.ofSeconds(30))
-                    .declare(guest.spec(test.machines.guestAddress(), test.machines.evidence(), interval));
-            assertThat(answer.accepted()).as(answer.text()).isTrue();
-            test.awaitAnswering();
-            test.awaitReplicated();
-            test.isForOthers = true;
-            return test;
-        } catch (RuntimeException | AssertionError failed) {
-            test.close();
-            throw failed;
-        }
+            test.add(guest.spec(test.machines.guestAddress(), test.machines.evidence(), interval));
+        });
     }
 
     /** Three nodes with profile fast, for a test that brings the guest of that name by itself. */
@@ -221,36 +186,49 @@ final class TestCluster implements AutoCloseable {
     }
 
     static TestCluster withoutGuests(String name, Blueprint blueprint) throws IOException {
-        Path folder = newFolder(name);
-        TestCluster test = new TestCluster(folder, SharedMachines.like(blueprint, folder), name);
-        try {
-            test.bringUp();
-            test.isForOthers = true;
-            return test;
-        } catch (RuntimeException | AssertionError failed) {
-            test.close();
-            throw failed;
-        }
+        return shared(name, blueprint).started(_ -> { });
     }
 
-    private static Path newFolder(String name) throws IOException {
-        return Files.createDirectories(
-                Path.of("target", "e2e", name + "-" + System.nanoTime()).toAbsolutePath());
+    private static TestCluster shared(String name, Blueprint blueprint) {
+        Path folder = newFolder(name);
+        return new TestCluster(folder, SharedMachines.like(blueprint, folder), name);
+    }
+
+    private static Path newFolder(String name) {
+        try {
+            return Files.createDirectories(Path.of("target", "e2e", name + "-" + System.nanoTime()).toAbsolutePath());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private static TestCluster withDatabase(TestCluster test, Duration interval, RestartPolicy restart) {
+        test.started(_ -> test.add(test.databaseSpec(interval, restart)));
+        test.isForOthers = test.machines instanceof LocalMachines && !SharedMachines.areOfAnOlderRelease();
+        return test;
+    }
+
+    /** Brings the nodes up and prepares them. If that fails, nothing of them is left. */
+    private TestCluster started(Consumer<TestCluster> preparation) {
+        isForOthers = false;
         try {
-            test.bringUp();
-            test.decidedBefore = test.decided().mapToLong(Decision::sequence).max().orElse(0);
-            test.declareDatabase(interval, restart);
-            test.awaitAnswering();
-            test.awaitReplicated();
-            test.isForOthers = test.machines instanceof LocalMachines && !SharedMachines.areOfAnOlderRelease();
-            return test;
+            bringUp();
+            preparation.accept(this);
+            isForOthers = true;
+            return this;
         } catch (RuntimeException | AssertionError failed) {
-            test.close();
+            close();
             throw failed;
         }
+    }
+
+    /** Adds the guest of this test class, whose events begin here. */
+    private void add(GuestSpec guest) {
+        decidedBefore = decided().mapToLong(Decision::sequence).max().orElse(0);
+        Operator.Answer answer = new Operator(access, "tester", "end-to-end test", Duration.ofSeconds(30)).declare(guest);
+        assertThat(answer.accepted()).as(answer.text()).isTrue();
+        awaitAnswering();
+        awaitReplicated();
     }
 
     Machines machines() {
@@ -403,9 +381,9 @@ final class TestCluster implements AutoCloseable {
         return new Said(code, written.toString());
     }
 
-    private void declareDatabase(Duration interval, RestartPolicy restart) {
+    private GuestSpec databaseSpec(Duration interval, RestartPolicy restart) {
         String address = machines.guestAddress();
-        GuestSpec spec = GuestSpec.builder()
+        return GuestSpec.builder()
                 .set(GuestSpec::name, database)
                 .set(GuestSpec::command, List.of("${java}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m",
                         "--enable-native-access=ALL-UNNAMED", "-cp", machines.classPathOfGuests(),
@@ -433,9 +411,6 @@ final class TestCluster implements AutoCloseable {
                 .set(GuestSpec::stopGrace, Duration.ofSeconds(10))
                 .set(GuestSpec::drill, DrillPolicy.PULL)
                 .build();
-        Operator.Answer answer =
-                new Operator(access, "tester", "end-to-end test", Duration.ofSeconds(30)).declare(spec);
-        assertThat(answer.accepted()).as(answer.text()).isTrue();
     }
 
     // ---- load

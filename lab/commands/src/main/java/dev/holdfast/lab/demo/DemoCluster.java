@@ -263,7 +263,7 @@ public final class DemoCluster implements AutoCloseable {
         return words.isEmpty() ? "nothing" : String.join(", ", words);
     }
 
-    private Roles rolesNow() {
+    Roles rolesNow() {
         try {
             return roles().read();
         } catch (ExecutionException noAnswer) {

@@ -209,19 +209,12 @@ public final class Rehearsal {
         if (pull.kind() == Pull.Kind.WORST) {
             return new WorstCase(cluster, ROLES_WITHIN).arrange();
         }
-        try {
-            Roles roles = cluster.roles().read();
-            return switch (pull.kind()) {
-                case OWNER, WORST -> {
-                    Set<String> owner = roles.of(Role.GUEST);
-                    yield new WorstCase.Arranged(owner.stream().findFirst().orElse(null), roles,
-                            owner.isEmpty() ? "the guest does not answer" : "");
-                }
-                case NAMED -> new WorstCase.Arranged(pull.node(), roles, "");
-            };
-        } catch (ExecutionException noAnswer) {
-            throw Failure.noAnswer("cannot read the partition leaders from the brokers: " + noAnswer.getCause().getMessage());
+        Roles roles = cluster.rolesNow();
+        if (pull.kind() == Pull.Kind.NAMED) {
+            return new WorstCase.Arranged(pull.node(), roles, "");
         }
+        Set<String> owner = roles.of(Role.GUEST);
+        return new WorstCase.Arranged(owner.stream().findFirst().orElse(null), roles, owner.isEmpty() ? "the guest does not answer" : "");
     }
 
     private RunResult pull(int number, DemoSettings settings, LoadClient load, Story story, WorstCase.Arranged target) {

@@ -3,6 +3,7 @@ package dev.holdfast.lab.roles;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.view.Failure;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class TopicLeaders {
     }
 
     /** The node that is active controller; empty while there is none. */
-    Optional<String> controller() throws ExecutionException {
+    public Optional<String> controller() throws ExecutionException {
         int id = await(() -> admin.describeMetadataQuorum().quorumInfo().get()).leaderId();
         return id < 1 ? Optional.empty() : Optional.of(config.nodeOf(id));
     }
@@ -46,6 +47,13 @@ public final class TopicLeaders {
             topic.partitions().forEach(partition -> leaders.add(nameOf(partition.leader())));
         }
         return holders;
+    }
+
+    /** The active controller, if it leads every topic and all replicas are in sync. */
+    public Optional<String> leaderOfAll() throws ExecutionException {
+        Optional<String> controller = controller();
+        Set<Set<String>> leaders = Set.copyOf(holders().values());
+        return notInSync().isEmpty() ? controller.filter(node -> leaders.equals(Set.of(Set.of(node)))) : Optional.empty();
     }
 
     /** Topics of which a replica is not in sync; empty if all is well. */
@@ -102,7 +110,7 @@ public final class TopicLeaders {
         };
     }
 
-    private Iterable<TopicDescription> all() throws ExecutionException {
+    public Collection<TopicDescription> all() throws ExecutionException {
         Set<String> names = await(() -> admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
         return await(() -> admin.describeTopics(names).allTopicNames().get()).values();
     }
