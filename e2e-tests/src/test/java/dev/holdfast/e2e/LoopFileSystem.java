@@ -109,6 +109,17 @@ final class LoopFileSystem implements AutoCloseable {
         mount();
     }
 
+    /** Whatever writes to it waits for that long. */
+    void hang(Duration length) {
+        requireOwnMount();
+        run("fsfreeze", "--freeze", folder);
+        try {
+            Waiting.pause(length);
+        } finally {
+            run("fsfreeze", "--unfreeze", folder);
+        }
+    }
+
     private boolean isAttached() {
         return !run("losetup", "--associated", image).isBlank();
     }

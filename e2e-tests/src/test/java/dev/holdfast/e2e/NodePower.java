@@ -67,6 +67,10 @@ final class NodePower implements AutoCloseable {
         cluster.kill(nodes);
     }
 
+    synchronized void hangDisk(String node, Duration length) {
+        fileSystems.get(node).hang(length);
+    }
+
     /** Looks again for what was forked meanwhile. */
     private void stop(List<String> nodes, Set<ProcessIdentity> stopped) {
         List<ProcessIdentity> found;

@@ -2,21 +2,13 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.links.Traffic;
-import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.node.Timing;
-import dev.holdfast.host.process.NativeCalls;
-import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.setup.local.Blueprint;
-import dev.holdfast.setup.local.NodeProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,47 +24,22 @@ class RandomFaultsIT {
     private static final int MIXES = Integer.getInteger("mixes", 3);
     private static final Timing TIMING = Timing.named(System.getProperty("profile", "rapid"));
 
-    private enum Fault {
-        KAFKA_CUT_OFF,
-        KAFKA_CUT_ONE_WAY,
-        KAFKA_STALLS,
-        GUARD_CUT_OFF,
-        GUARD_CUT_FROM_ONE,
-        GUARD_CUT_ONE_WAY,
-        /** One guard is reached again just as the other is lost. */
-        GUARD_LINKS_SWAP,
-        SERVICES_KILLED,
-        SERVICES_FROZEN,
-        POWER_PULLED
-    }
-
-    /** Each mix begins with one of these for the owner, so that it depends on promises. */
-    private static final List<Fault> WITHOUT_HEARTBEATS = List.of(
-            Fault.KAFKA_CUT_OFF,
-            Fault.KAFKA_CUT_ONE_WAY,
-            Fault.KAFKA_STALLS,
-            Fault.SERVICES_KILLED,
-            Fault.SERVICES_FROZEN);
-
-    private TestCluster cluster;
-    private Outages outages;
-
     @Test
     void noGuestRunsTwice() throws IOException {
         RestartPolicy always = RestartPolicy.builder()
                 .set(RestartPolicy::maxRestarts, 100)
                 .set(RestartPolicy::maxBackOff, Duration.ofSeconds(1))
                 .build();
-        try (TestCluster started =
+        try (TestCluster cluster =
                 TestCluster.withDatabase("mixes", Duration.ofSeconds(3), always, Blueprint.of(3, TIMING.profile()))) {
-            cluster = started;
             cluster.keepFromOthers();
-            outages = new Outages(cluster);
+            Outages outages = new Outages(cluster);
+            RandomFaults random = new RandomFaults(cluster, outages, TIMING);
             for (int mix = FROM; mix < FROM + MIXES; mix++) {
                 outages.awaitPromises();
                 long epoch = cluster.epoch();
-                List<String> faults = strike(new SplittableRandom(mix));
-                repair();
+                List<String> faults = random.mix(new SplittableRandom(mix));
+                random.repair();
                 assertThat(cluster.machines().doubleRuns())
                         .as("double runs in mix %d: %s", mix, faults)
                         .isEmpty();
@@ -81,73 +48,5 @@ class RandomFaultsIT {
             }
             cluster.proveSafety();
         }
-    }
-
-    private List<String> strike(RandomGenerator random) {
-        String owner = cluster.owner();
-        long silence = TIMING.silenceUntilFenced().toMillis();
-        List<String> faults = new ArrayList<>();
-        for (int left = random.nextInt(3, 6); left > 0; left--) {
-            Fault fault = pick(faults.isEmpty() ? WITHOUT_HEARTBEATS : List.of(Fault.values()), random);
-            String node = faults.isEmpty() || random.nextInt(3) > 0 ? owner : pick(outages.others(owner), random);
-            strike(fault, node, pick(outages.others(node), random));
-            faults.add(fault + " " + node);
-            Waiting.pause(Duration.ofMillis(random.nextLong(silence * 3 / 2)));
-            if (random.nextInt(5) == 0) {
-                cluster.healLinks();
-                faults.add("links healed");
-            }
-        }
-        // Long enough for a fence and a start. Now and then also for the end of the promises.
-        Waiting.pause(Duration.ofMillis(2 * silence)
-                .plus(random.nextInt(6) == 0 ? PromiseRules.WITHOUT_HEARTBEATS : Duration.ZERO));
-        return faults;
-    }
-
-    private void strike(Fault fault, String node, String other) {
-        switch (fault) {
-            case KAFKA_CUT_OFF -> outages.cutOff(node, Traffic.KAFKA);
-            case KAFKA_CUT_ONE_WAY -> outages.others(node).forEach(to -> outages.cut(node, to, Traffic.KAFKA));
-            case KAFKA_STALLS -> outages.nodes().forEach(each -> outages.cutOff(each, Traffic.KAFKA));
-            case GUARD_CUT_OFF -> outages.cutOff(node, Traffic.GUARD);
-            case GUARD_CUT_FROM_ONE -> outages.cut(node, other, Traffic.GUARD);
-            case GUARD_CUT_ONE_WAY -> outages.others(node).forEach(from -> outages.cut(from, node, Traffic.GUARD));
-            case GUARD_LINKS_SWAP -> swapLinks(node, other);
-            case SERVICES_KILLED -> signal(node, NativeCalls.SIGKILL);
-            case SERVICES_FROZEN -> signal(node, NativeCalls.SIGSTOP);
-            case POWER_PULLED -> cluster.silenceAndKill(node);
-        }
-    }
-
-    private void swapLinks(String node, String first) {
-        outages.cut(node, first, Traffic.GUARD);
-        Waiting.pause(TIMING.silenceUntilFenced().plusSeconds(1));
-        try {
-            cluster.processes().links().heal(node, first, Traffic.GUARD);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        outages.others(node).stream()
-                .filter(second -> !second.equals(first))
-                .forEach(second -> outages.cut(node, second, Traffic.GUARD));
-    }
-
-    /** The process may have ended by itself, or be killed by its guard at this moment. */
-    private void signal(String node, int signal) {
-        NodeProcess services = cluster.processes().node(node).process(NodeProcess.Role.NODE);
-        if (services != null) {
-            NativeCalls.signal(services.identity(), signal);
-        }
-    }
-
-    private void repair() {
-        cluster.healLinks();
-        outages.nodes().forEach(node -> signal(node, NativeCalls.SIGCONT));
-        cluster.bringUp();
-        cluster.awaitCalm();
-    }
-
-    private static <T> T pick(List<T> choices, RandomGenerator random) {
-        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -54,6 +54,11 @@ public final class LoadClient implements AutoCloseable {
         return timeline.lossAfter(blowAt, System.nanoTime());
     }
 
+    /** The {@link System#nanoTime} of each of these acknowledged rows. */
+    public long[] acknowledgedAt(BitSet ids) {
+        return ids.stream().mapToLong(rows.snapshot()::acknowledgedAt).toArray();
+    }
+
     /**
      * Reads every row of the run and compares; the load may go on meanwhile.
      *

@@ -1,0 +1,116 @@
+package dev.holdfast.e2e;
+
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.e2e.RandomFaults.Fault;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.setup.local.NodeProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The faults of a soak, by name. Each gets a node, and returns once it has had its effect. */
+final class SoakFaults {
+
+    /** Long enough for a fence and a start. */
+    private static final Duration LASTS = Timing.FAST.silenceUntilFenced().multipliedBy(2);
+
+    private static final Duration SHORT_STALL = Duration.ofSeconds(1);
+
+    private final MachineUnderLoad machine;
+    private final SoakGuests guests;
+    private final TestCluster cluster;
+    private final Outages outages;
+    private final RandomFaults faults;
+    private final RandomGenerator random;
+
+    SoakFaults(MachineUnderLoad machine, SoakGuests guests, RandomGenerator random) {
+        this.machine = machine;
+        this.guests = guests;
+        this.cluster = machine.cluster();
+        this.outages = new Outages(cluster);
+        this.faults = new RandomFaults(cluster, outages, Timing.FAST);
+        this.random = random;
+    }
+
+    /** Those that end no process of a node. */
+    Map<String, Consumer<String>> withoutKills() {
+        Map<String, Consumer<String>> kinds = new TreeMap<>();
+        Stream.of(Fault.KAFKA_STALLS, Fault.GUARD_CUT_FROM_ONE).forEach(fault -> add(kinds, fault));
+        kinds.put("SERVICES_STALL", node -> {
+            faults.signal(node, NativeCalls.SIGSTOP);
+            Waiting.pause(SHORT_STALL);
+        });
+        kinds.put("MIRRORED_GUEST_MOVES", _ -> move(guests.mirrored()));
+        kinds.put("PLAIN_GUEST_MOVES", _ -> move(guests.plain()));
+        return kinds;
+    }
+
+    Map<String, Consumer<String>> all() {
+        Map<String, Consumer<String>> kinds = withoutKills();
+        Stream.of(Fault.values()).forEach(fault -> add(kinds, fault));
+        kinds.put("MIX", _ -> System.out.println("the mix was " + faults.mix(random)));
+        kinds.put("NODE_CUT_OFF", lasting(cluster::cutOff));
+        kinds.put("PAIR_CUT", lasting(node -> cluster.cut(node, other(node))));
+        kinds.put("POWER_CUT", lasting(node -> machine.power().cut(node)));
+        kinds.put("POWER_CUT_OF_TWO", lasting(node -> machine.power().cut(node, other(node))));
+        kinds.put("POWER_CUT_OF_ALL", _ -> machine.power().cut(outages.nodes().toArray(String[]::new)));
+        kinds.put("GUARD_KILLED", lasting(node -> kill(node, NodeProcess.Role.GUARD)));
+        kinds.put("GUESTS_KILLED", lasting(node -> kill(node, NodeProcess.Role.GUEST)));
+        kinds.put("SERVICES_RELOADED", new Restarts(cluster)::reload);
+        kinds.put("NODE_STOPPED", lasting(node -> cluster.processes().stopNode(node, MachineUnderLoad.PATIENCE)));
+        kinds.put("DISK_HANGS", _ -> machine.power().hangDisk(nodeWithoutGuests(), LASTS));
+        return kinds;
+    }
+
+    /** A node that has something to lose. */
+    String victim() {
+        GuestState mirrored = guests.mirrored();
+        return RandomFaults.pick(
+                List.of(
+                        mirrored.lastWriter().node(),
+                        mirrored.mirror().node(),
+                        guests.plain().lastWriter().node()),
+                random);
+    }
+
+    void repair() {
+        faults.repair();
+    }
+
+    private void add(Map<String, Consumer<String>> kinds, Fault fault) {
+        kinds.put(fault.name(), lasting(node -> faults.strike(fault, node, other(node))));
+    }
+
+    private static Consumer<String> lasting(Consumer<String> fault) {
+        return fault.andThen(_ -> Waiting.pause(LASTS));
+    }
+
+    private String other(String node) {
+        return RandomFaults.pick(outages.others(node), random);
+    }
+
+    private void move(GuestState guest) {
+        cluster.holdfast(0, "guest", "switchover", guest.name(), "--wait");
+    }
+
+    private void kill(String node, NodeProcess.Role role) {
+        cluster.processes().node(node).processes().stream()
+                .filter(process -> process.role() == role)
+                .forEach(process -> process.identity().kill());
+    }
+
+    /** These nodes share a kernel, so a guest that is killed while it waits for its disk would keep its address from the next one. */
+    private String nodeWithoutGuests() {
+        List<GuestState> both = List.of(guests.mirrored(), guests.plain());
+        return outages.nodes().stream()
+                .filter(node -> both.stream().noneMatch(guest -> guest.mayRunOn(node)))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,108 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.backup.TestTarget;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Three nodes carry {@link SoakGuests} for two hours, while {@link SoakFaults} strike one after the other. After each fault, no guest has
+ * run twice and no row is lost but those that a receipt gives up. At the end, backups still work, and replay and audit pass.
+ *
+ * <p>{@code -Dminutes=5} is a short form. {@code -Dseed=N} chooses other faults, and {@code -Dfaults=POWER_CUT,MIX} only those.
+ */
+@Tag("release")
+@Timeout(value = 1, unit = TimeUnit.DAYS)
+class SoakIT {
+
+    private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 120));
+    private static final long SEED = Long.getLong("seed", 1);
+
+    private final Random random = new Random(SEED);
+    private MachineUnderLoad machine;
+    private SoakGuests guests;
+    private SoakFaults faults;
+
+    @BeforeEach
+    void start() throws IOException {
+        TestTarget.needTools();
+        machine = MachineUnderLoad.start("soak", Duration.ofSeconds(10));
+        guests = new SoakGuests(machine);
+        faults = new SoakFaults(machine, guests, random);
+        guests.awaitProtected();
+    }
+
+    @AfterEach
+    void stop() {
+        try (MachineUnderLoad started = machine;
+                SoakGuests _ = guests) {
+            if (started != null) {
+                started.cluster().proveSafety();
+            }
+        }
+    }
+
+    @Test
+    void everyFault() throws Exception {
+        soak(faults.all(), () -> "");
+    }
+
+    @Test
+    void nothingGrowsWithoutKills() throws Exception {
+        Footprints footprints = new Footprints(machine.cluster().processes());
+        soak(faults.withoutKills(), () -> "; all nodes " + footprints.sample());
+        footprints.requireNoGrowth();
+        machine.cluster().proveNobodyFencedBut();
+    }
+
+    /** Every kind comes once before any comes again. */
+    private void soak(Map<String, Consumer<String>> kinds, Callable<String> figures) throws Exception {
+        String chosen = System.getProperty("faults", String.join(",", kinds.keySet()));
+        List<String> names = List.of(chosen.split(","));
+        assertThat(kinds.keySet()).containsAll(names);
+        System.out.printf("soak: -Dminutes=%d -Dseed=%d -Dfaults=%s%n", LENGTH.toMinutes(), SEED, chosen);
+        Map<String, Integer> counts = new TreeMap<>();
+        List<String> due = new ArrayList<>();
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < LENGTH.toNanos()) {
+            if (due.isEmpty()) {
+                due.addAll(names);
+            }
+            String name = due.remove(random.nextInt(due.size()));
+            String rows = strike(name, kinds.get(name));
+            counts.merge(name, 1, Integer::sum);
+            long minute = Duration.ofNanos(System.nanoTime() - begun).toMinutes();
+            System.out.printf("soak: minute %d, after %s: %s%s%n", minute, name, rows, figures.call());
+        }
+        System.out.println("soak: the faults were " + counts);
+        guests.requireBackups();
+    }
+
+    private String strike(String name, Consumer<String> fault) throws Exception {
+        Instant since = Instant.now();
+        String victim = faults.victim();
+        System.out.printf("soak: %s, with node %s as the choice%n", name, victim);
+        fault.accept(victim);
+        faults.repair();
+        guests.awaitProtected();
+        assertThat(machine.cluster().machines().doubleRuns())
+                .as("double runs after %s", name)
+                .isEmpty();
+        return guests.requireRows(since);
+    }
+}
