@@ -32,11 +32,6 @@ public record MirrorDuty(
         return link != null && link.node().equals(node) ? link.generation() : 0;
     }
 
-    /** The simulator's name for {@link #lastReport}. */
-    public Mirror said() {
-        return lastReport;
-    }
-
     /** Whether the last report says that there is no mirror. */
     boolean hasReportedEnd() {
         return lastReport != null && !lastReport.takesWrites();

@@ -112,7 +112,7 @@ public record NewMachine(
         } else if (plain.agent) {
             notes.add("its probe asks qemu-guest-agent: install that in it");
         } else {
-            notes.add("its probe asks port " + network.port() + ", which must answer once it is installed");
+            notes.add("its probe asks port " + network.port() + ", which must answer once its system runs");
         }
         if (!isBridged()) {
             notes.add(

@@ -166,7 +166,7 @@ final class MirroredRun {
     }
 
     private void requireReleased() {
-        Mirror said = duty.said();
+        Mirror said = duty.lastReport();
         boolean isRecorded = said != null
                 && known != null
                 && known.runners().contains(duty.run())
