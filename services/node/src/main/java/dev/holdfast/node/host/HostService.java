@@ -120,8 +120,10 @@ public final class HostService implements AutoCloseable {
     private void turn(long turn) throws InterruptedException {
         try {
             HostPower.Reading read = power.newest();
+            // First, so that plans and nodes are no older than the count.
+            long updatesRead = updates.getAsLong();
             orders.look(
-                    plans.get(), read.allowed(), rebootCheck.look(node.nodes().get(), updates.getAsLong()));
+                    plans.get(), read.allowed(), rebootCheck.look(node.nodes().get(), updatesRead));
             if (turn % MEASURE_TURNS == 0 && guard.list() instanceof Answer.Given<List<GuestView>> running) {
                 usage = meter.measure(running.value(), Duration.ofNanos(System.nanoTime() - measuredAt));
                 measuredAt = System.nanoTime();
@@ -129,6 +131,7 @@ public final class HostService implements AutoCloseable {
             }
             report(turn, read);
         } catch (ExecutionException | TimeoutException | RuntimeException notNow) {
+            rebootCheck.forget();
             LOG.debug("The report on this host is not written yet: {}", notNow.toString());
         }
     }

@@ -14,6 +14,7 @@ final class RebootCheck {
     private final String node;
     private long updatesBefore;
     private int looksLeft;
+    private boolean wasLate;
 
     enum Result {
         CAN_BE_SPARED,
@@ -41,15 +42,20 @@ final class RebootCheck {
             return Result.IS_NEEDED;
         }
         if (updates > updatesBefore) {
+            boolean isLate = looksLeft < LOOKS_FOR_NEWS;
+            // A log that has suddenly become slow may have lost a node, which its first news does not show yet.
+            boolean hasSlowedDown = isLate && !wasLate;
+            wasLate = isLate;
             looksLeft = 0;
-            return Result.CAN_BE_SPARED;
+            return hasSlowedDown ? Result.IS_NEEDED : Result.CAN_BE_SPARED;
         }
         looksLeft--;
         return looksLeft > 0 ? Result.AWAITS_NEWS : Result.IS_NEEDED;
     }
 
-    /** This process has stood still, so news may be old. */
+    /** This process has stood still, or a report has failed, so news may be old. */
     void forget() {
+        wasLate = false;
         looksLeft = 0;
     }
 }

@@ -99,13 +99,15 @@ class HostOrdersTest {
         assertThat(orders.awaitsReboot())
                 .as("the first news after a cut may be old")
                 .isTrue();
-        // A slow log is no failed one.
-        for (int second = 0; second < 7; second++) {
-            check.acknowledged(8);
-            orders.look(ordered, allowed, check.look(live, 8));
+        // The first late news begins the count anew. A log that stays slow is no failed one.
+        for (long updates = 8; updates < 11; updates++) {
+            for (int second = 0; second < 7; second++) {
+                check.acknowledged(updates);
+                orders.look(ordered, allowed, check.look(live, updates));
+            }
+            assertThat(orders.awaitsReboot()).isTrue();
+            orders.look(ordered, allowed, check.look(live, updates + 1));
         }
-        assertThat(orders.awaitsReboot()).isTrue();
-        orders.look(ordered, allowed, check.look(live, 9));
         assertThat(orders.awaitsReboot()).isFalse();
         while (orders.outcome().failure() == null) {
             Thread.sleep(10);
