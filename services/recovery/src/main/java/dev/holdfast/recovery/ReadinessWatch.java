@@ -139,8 +139,16 @@ public final class ReadinessWatch implements AutoCloseable {
         }
     }
 
-    /** Returns once the log has what is new. It may wait for the log and for a check. */
+    /** Returns once the log has what is new, or after a few seconds: the check of another guest may hang. */
     void reportNow() {
+        try {
+            Thread.ofVirtual().name("readiness-now").start(this::extraTurn).join(TURN);
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void extraTurn() {
         try {
             turn();
         } catch (InterruptedException closed) {
