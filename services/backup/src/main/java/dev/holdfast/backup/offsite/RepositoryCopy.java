@@ -66,6 +66,7 @@ final class RepositoryCopy {
 
     Result run(Progress progress) throws IOException, InterruptedException {
         boolean acceptsLoss = settings.acceptLoss().contains(name);
+        boolean hasFailedBefore = false;
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             List<RepositoryFile> files = RepositoryFile.at(settings.served(), name);
             if (!acceptsLoss && !before.isEmpty() && !hasSameConfig(files)) {
@@ -85,10 +86,12 @@ final class RepositoryCopy {
                         .map(why -> held(sent, why))
                         .orElseGet(() -> new Result(sent, null));
             }
-            // A check can also fail for a passing cause, such as a lock. Only a person could undo what follows.
-            if (fault.isPresent() && present.equals(listed) && attempt > 1) {
+            // One check can fail for a passing cause, such as a lack of memory. Only a person could undo what follows.
+            boolean hasFailed = fault.isPresent() && present.equals(listed);
+            if (hasFailed && hasFailedBefore) {
                 return acceptsLoss ? new Result(sent, name + " " + fault.get()) : held(sent, fault.get());
             }
+            hasFailedBefore = hasFailed;
         }
         return new Result(
                 List.copyOf(before.values()), name + " kept changing while it was copied. Run the copy again");
