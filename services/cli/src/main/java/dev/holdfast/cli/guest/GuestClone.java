@@ -29,7 +29,7 @@ final class GuestClone extends ChangingVerb {
     @Option(
             names = "--address",
             paramLabel = "IP",
-            description = "Address of the copy. A machine on a bridge needs one.")
+            description = "Address of the copy. A VM on a bridge needs one if the original has one.")
     private String address;
 
     @Option(

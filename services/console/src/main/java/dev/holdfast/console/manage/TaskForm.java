@@ -10,6 +10,7 @@ import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.GuestAddresses;
 import dev.holdfast.operations.iso.KnownIso;
 import dev.holdfast.operations.plan.BalancePreview;
 import dev.holdfast.view.cost.Cost;
@@ -59,7 +60,7 @@ record TaskForm(Task task, ClusterState state, Request request) {
             case "iso" -> hasImages() ? Task.Field.optional("iso", "Or the path of another image on the nodes") : field;
             case "backup" -> field.with(backups());
             case "address" ->
-                task == Task.RESTORE && isBridged()
+                task == Task.RESTORE && isBridged() && !GuestAddresses.needsNoAddress(guest().spec())
                         ? Task.Field.of("address", "Its own address on the bridge", "")
                         : field;
             case "as" -> field.with(freeName());

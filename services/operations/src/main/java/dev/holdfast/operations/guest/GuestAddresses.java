@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.cluster.config.Reach;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.Failure;
 import java.util.Collection;
@@ -59,12 +60,14 @@ public final class GuestAddresses {
     }
 
     private static boolean usesNodesAddress(GuestSpec spec) {
-        return spec.address() == null && !isOnlyOnBridges(spec);
+        return spec.address() == null && !needsNoAddress(spec);
     }
 
-    /** Such a machine takes no port of its node. */
-    public static boolean isOnlyOnBridges(GuestSpec spec) {
-        return spec.machine() != null
+    /** A machine that is only on bridges, and is asked through its agent, takes no port of its node. */
+    public static boolean needsNoAddress(GuestSpec spec) {
+        return spec.address() == null
+                && spec.probe() instanceof ProbeSpec.Agent
+                && spec.machine() != null
                 && !spec.machine().network().isEmpty()
                 && spec.machine().network().stream().allMatch(card -> card.bridge() != null);
     }

@@ -58,7 +58,7 @@ final class CopySpec {
      */
     AdaptedSpec named(String name, String address) {
         requireOwn(address);
-        boolean sharesAddress = address == null && !(reach instanceof Net) && !GuestAddresses.isOnlyOnBridges(original);
+        boolean sharesAddress = address == null && !(reach instanceof Net) && !GuestAddresses.needsNoAddress(original);
         GuestSpec copy;
         try {
             copy = original.toBuilder()
@@ -96,8 +96,7 @@ final class CopySpec {
     }
 
     private void requireOwn(String address) {
-        // An original without an address is asked through its agent, and so is its copy.
-        if (address == null && isBridged() && original.address() != null) {
+        if (address == null && isBridged() && !GuestAddresses.needsNoAddress(original)) {
             throw Failure.badInput(
                     original.name() + " is on a bridge and has its address inside. Give the copy another one with "
                             + "--address IP. It gets a new MAC, for which your DHCP server can hand out that address");
