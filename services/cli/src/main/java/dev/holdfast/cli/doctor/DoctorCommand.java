@@ -55,7 +55,13 @@ public final class DoctorCommand extends Verb implements TopCommand {
         if (screen().format() == OutputFormat.TEXT) {
             List<Check> shown = checks.stream().filter(check -> showsAll || !CheckText.isPassed(check)).toList();
             CheckText.lines(shown, Terminal.width()).forEach(screen()::line);
-            screen().progress(CheckText.summary(checks) + (shown.size() < checks.size() ? " (--all shows them)" : ""));
+            String summary = CheckText.summary(checks) + (shown.size() < checks.size() ? " (--all shows them)" : "");
+            if (shown.isEmpty()) {
+                // A monitor that reads the output must not find it empty.
+                screen().line(summary);
+            } else {
+                screen().progress(summary);
+            }
         } else {
             screen().list(LISTING, checks);
             screen().progress(CheckText.summary(checks));

@@ -24,8 +24,8 @@ final class AlertChecks {
             return List.of(Check.note(
                     NAME,
                     Check.CLUSTER,
-                    "alerts are off, so Holdfast tells nobody when the cluster needs a person",
-                    "run './holdfast alerts set FILE', unless your own monitoring watches the cluster"));
+                    "alerts are off",
+                    "run './holdfast alerts set FILE', or nobody is told when the cluster needs a person"));
         }
         List<Check> checks = new ArrayList<>(List.of(lastMessage(alerts.lastResult())));
         if (alerts.silence() != null) {

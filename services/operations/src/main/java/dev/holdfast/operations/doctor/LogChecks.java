@@ -190,7 +190,7 @@ final class LogChecks {
                     "see the node's logs/guard.log. Without a guard it takes no guests, and only 'fence confirm' can fence it");
         }
         return kind.equals("process")
-                ? new Check("guard", node, Verdict.OK, "process; it does not protect a host that is frozen as a whole and then resumed",
+                ? new Check("guard", node, Verdict.OK, "process; it does not protect a machine that is frozen as a whole and then resumed",
                         "a running guard", "never suspend a host. If the host is itself a VM, never pause it")
                 : Check.ok("guard", node, kind, "a running guard");
     }
