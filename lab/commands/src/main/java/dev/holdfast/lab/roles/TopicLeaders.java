@@ -52,8 +52,10 @@ public final class TopicLeaders {
     /** The active controller, if it leads every topic and all replicas are in sync. */
     public Optional<String> leaderOfAll() throws ExecutionException {
         Optional<String> controller = controller();
-        Set<Set<String>> leaders = Set.copyOf(holders().values());
-        return notInSync().isEmpty() ? controller.filter(node -> leaders.equals(Set.of(Set.of(node)))) : Optional.empty();
+        // From one answer, because a leader may move between two.
+        List<TopicPartitionInfo> partitions = all().stream().flatMap(topic -> topic.partitions().stream()).toList();
+        return controller.filter(node -> !partitions.isEmpty() && partitions.stream()
+                .allMatch(each -> each.isr().size() == each.replicas().size() && nameOf(each.leader()).equals(node)));
     }
 
     /** Topics of which a replica is not in sync; empty if all is well. */

@@ -1,6 +1,6 @@
 /**
  * What the two nodes of a live migration do, as pure state machines. The node and the simulator both run them. The log's part is
- * {@code core.decide.placement.Migrations}.
+ * {@code core.decide.mirror.Migrations}.
  *
  * <pre>
  * source: DepartureSteps                       target: ArrivalSteps
