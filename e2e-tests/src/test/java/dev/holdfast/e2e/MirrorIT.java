@@ -2,11 +2,11 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;

@@ -1,9 +1,9 @@
 package dev.holdfast.e2e;
 
 import dev.holdfast.core.event.JournalEntry.JournalInput;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.GuestReport.GuestStarted;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.encoding.Codecs;

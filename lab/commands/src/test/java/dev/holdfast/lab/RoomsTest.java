@@ -72,22 +72,10 @@ class RoomsTest {
                 .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
     }
 
-    @Test
-    void thePackagesOfRecoveryFormNoCircle() {
-        assertThat(packagesInCircles("recovery")).isEmpty();
-    }
-
-    /**
-     * The records of the log and of the state hold each other across subjects: a report holds a {@code Backup}, which holds
-     * a {@code Snapshot} of the messages, and {@code ClusterState} holds the {@code Plans}, which ask it about its nodes.
-     * No other package may join this circle, and none of those that decide or fold is in it.
-     */
-    @Test
-    void onlyThePackagesOfTheRecordsOfCoreFormACircle() {
-        assertThat(packagesInCircles("core"))
-                .map(name -> name.replace("dev.holdfast.core.", ""))
-                .containsExactlyInAnyOrder(
-                        "backup", "copy", "event", "fence", "message", "mirror", "plan", "promise", "state", "volume");
+    @ParameterizedTest
+    @CsvSource({"core", "recovery"})
+    void thePackagesOfAServiceFormNoCircle(String service) {
+        assertThat(packagesInCircles(service)).isEmpty();
     }
 
     @Test

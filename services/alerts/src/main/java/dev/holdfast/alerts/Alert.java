@@ -4,7 +4,7 @@ import dev.holdfast.core.alert.AlertMessage;
 import dev.holdfast.core.alert.AlertMessage.Kind;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.guest.Passwords;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.holdfast.alerts;
 
 import dev.holdfast.core.alert.AlertResult;
 import dev.holdfast.core.guest.Passwords;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import java.util.List;
 import java.util.stream.Collectors;
 

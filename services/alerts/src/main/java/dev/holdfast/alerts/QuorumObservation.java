@@ -1,7 +1,7 @@
 package dev.holdfast.alerts;
 
 import dev.holdfast.cluster.node.DecisionWatch;
-import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public final class QuorumObservation {
             DecisionWatch log, Duration leaseMargin, boolean isInHiccup, Supplier<Duration> undecided) {
         boolean isCaughtUp = log.lag().orElse(Long.MAX_VALUE) <= DecisionWatch.CAUGHT_UP;
         boolean isHeard = isInHiccup
-                || Disarming.usualMargin(
+                || ClusterSettings.usualMargin(
                                 log.cluster().map(ClusterView::settings).orElse(null), leaseMargin)
                         .isPositive();
         Optional<AlertSwitch> alerts = log.cluster()

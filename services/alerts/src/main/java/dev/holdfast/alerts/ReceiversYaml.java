@@ -6,7 +6,7 @@ import dev.holdfast.alerts.Receivers.Mail;
 import dev.holdfast.alerts.Receivers.Security;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.Passwords;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.spec.yaml.Problems;
 import dev.holdfast.spec.yaml.YamlDocument;
 import dev.holdfast.spec.yaml.YamlSection;

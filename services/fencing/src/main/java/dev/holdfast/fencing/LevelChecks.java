@@ -3,7 +3,6 @@ package dev.holdfast.fencing;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.fence.LevelReading;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceCheck;
@@ -115,7 +114,7 @@ final class LevelChecks {
     private static boolean isCalm(NodeState node) {
         return node != null
                 && node.liveness() == Liveness.LIVE
-                && NodeFencing.of(node).cut() == null;
+                && node.fencingOrNone().cut() == null;
     }
 
     private void follow() {
@@ -172,7 +171,7 @@ final class LevelChecks {
         NodeState node = host.nodes().get(key.node());
         LevelReading known = node == null
                 ? null
-                : NodeFencing.of(node).level(key.level()).readings().get(host.node());
+                : node.fencingOrNone().level(key.level()).readings().get(host.node());
         return known == null
                 || known.power() != check.power()
                 || !Objects.equals(known.machine(), check.machine())

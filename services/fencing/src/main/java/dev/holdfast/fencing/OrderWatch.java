@@ -1,8 +1,8 @@
 package dev.holdfast.fencing;
 
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
-import dev.holdfast.core.fence.CutRule;
-import dev.holdfast.core.fence.CutRule.Verdict;
+import dev.holdfast.core.safety.CutRule;
+import dev.holdfast.core.safety.CutRule.Verdict;
 import java.time.Duration;
 import java.util.function.Supplier;
 

@@ -8,8 +8,6 @@ import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.AgentFamily;
 import dev.holdfast.core.fence.CutPurpose;
-import dev.holdfast.core.fence.CutRule;
-import dev.holdfast.core.fence.CutRule.Verdict;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
@@ -17,6 +15,8 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CutRule;
+import dev.holdfast.core.safety.CutRule.Verdict;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.fencing.Switching.Outcome;
@@ -85,7 +85,7 @@ final class PowerOrders {
     private void readEarly(String victim) {
         cancel(early.remove(victim));
         Map<String, NodeState> nodes = host.nodes();
-        NodeFencing known = nodes.containsKey(victim) ? NodeFencing.of(nodes.get(victim)) : NodeFencing.NONE;
+        NodeFencing known = nodes.containsKey(victim) ? nodes.get(victim).fencingOrNone() : NodeFencing.NONE;
         List<FenceLevel> usable = known.usable(host.levelsOf(victim));
         boolean mayBeAsked = host.settings().map(ClusterSettings::nodes).orElse(List.of()).stream()
                 .filter(node -> !node.equals(victim) && nodes.containsKey(node))
@@ -196,7 +196,7 @@ final class PowerOrders {
                 .flatMap(name -> set.stream().filter(level -> level.name().equals(name)))
                 .filter(level -> !onlyTested
                         || (victim != null
-                                && NodeFencing.of(victim).level(level).isTested()))
+                                && victim.fencingOrNone().level(level).isTested()))
                 .toList();
     }
 

@@ -3,7 +3,6 @@ package dev.holdfast.fencing;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.fence.LevelState;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Retest;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand;
@@ -53,13 +52,13 @@ final class Retests {
         String quarter = Retest.quarter(open.get());
         long span = Duration.between(open.get(), now.toLocalDateTime()).dividedBy(AGAIN);
         host.levelsOf(host.node()).stream()
-                .filter(level -> isDue(NodeFencing.of(own).level(level), quarter, now.getZone()))
+                .filter(level -> isDue(own.fencingOrNone().level(level), quarter, now.getZone()))
                 .findFirst()
                 .ifPresent(level -> ask(level, quarter, span, now));
     }
 
     private static boolean isBusy(NodeState node) {
-        return NodeFencing.of(node).test() != null || NodeFencing.of(node).cut() != null;
+        return node.fencingOrNone().test() != null || node.fencingOrNone().cut() != null;
     }
 
     private static boolean isDue(LevelState level, String quarter, ZoneId zone) {

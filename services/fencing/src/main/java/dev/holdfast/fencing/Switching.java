@@ -1,10 +1,10 @@
 package dev.holdfast.fencing;
 
-import dev.holdfast.core.fence.CutRule.Verdict;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
 import dev.holdfast.core.fence.LevelSteps.Action;
 import dev.holdfast.core.fence.Power;
+import dev.holdfast.core.safety.CutRule.Verdict;
 import dev.holdfast.fencing.agent.AgentAnswer;
 import dev.holdfast.fencing.agent.FenceDevices;
 import java.time.Duration;

@@ -73,7 +73,7 @@ final class FakeHost implements FenceHost {
     }
 
     void change(String node, UnaryOperator<NodeFencing> change) {
-        nodes.compute(node, (name, state) -> state.withFencing(change.apply(NodeFencing.of(state))));
+        nodes.compute(node, (name, state) -> state.withFencing(change.apply(state.fencingOrNone())));
     }
 
     void set(String node, Liveness liveness) {

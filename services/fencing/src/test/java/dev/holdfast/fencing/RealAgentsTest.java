@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.core.fence.BmcId;
-import dev.holdfast.core.fence.CutRule.Verdict;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
 import dev.holdfast.core.fence.LevelSteps.Action;
 import dev.holdfast.core.fence.Power;
+import dev.holdfast.core.safety.CutRule.Verdict;
 import dev.holdfast.fencing.Switching.Outcome;
 import dev.holdfast.fencing.agent.AgentDevices;
 import dev.holdfast.fencing.agent.AgentFinder;

@@ -1,7 +1,7 @@
 package dev.holdfast.quorum;
 
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicReader;

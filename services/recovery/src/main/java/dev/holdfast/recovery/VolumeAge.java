@@ -2,8 +2,8 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.GuestReport.StartFailed;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,18 +2,18 @@ package dev.holdfast.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.recovery.facts.NodeFacts;

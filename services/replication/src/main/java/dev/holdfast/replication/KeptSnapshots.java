@@ -1,9 +1,9 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.NamedSnapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

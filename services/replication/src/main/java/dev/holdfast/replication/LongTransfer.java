@@ -1,7 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import java.time.Duration;

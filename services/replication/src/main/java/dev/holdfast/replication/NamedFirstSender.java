@@ -1,6 +1,6 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.holdfast.replication;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderInUse;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.OwnedProcess.State;

@@ -1,7 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;

@@ -1,8 +1,8 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Progress;
 import dev.holdfast.replication.transfer.ReplicaSender;

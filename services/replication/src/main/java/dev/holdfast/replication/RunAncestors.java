@@ -1,9 +1,9 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Ancestor;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.volume.StoredSnapshot;

@@ -1,8 +1,8 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.host.process.Priority;

@@ -1,7 +1,7 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
 import java.io.IOException;
 import java.util.function.Consumer;

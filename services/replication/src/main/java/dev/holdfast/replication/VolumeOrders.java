@@ -1,6 +1,5 @@
 package dev.holdfast.replication;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.GuestEvent.DeleteVolume;
 import dev.holdfast.core.event.GuestEvent.DropAside;
@@ -10,9 +9,10 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CopyRule;
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;

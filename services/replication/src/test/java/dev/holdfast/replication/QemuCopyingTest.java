@@ -3,8 +3,8 @@ package dev.holdfast.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.storage.volume.RunningDisks.Copying;

@@ -2,10 +2,10 @@ package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Decoded;
 import dev.holdfast.messaging.RecordEncoder;

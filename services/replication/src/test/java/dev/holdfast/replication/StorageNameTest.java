@@ -2,7 +2,7 @@ package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.InFlightReceives;
 import dev.holdfast.replication.transfer.ReceiveEvent;

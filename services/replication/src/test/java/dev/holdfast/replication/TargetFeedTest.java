@@ -3,7 +3,7 @@ package dev.holdfast.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.storage.directory.Store;

@@ -1,6 +1,6 @@
 package dev.holdfast.view;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 
 /** A command cannot go on. The message is one or two sentences for the user: what happened, and what to do about it. */
 public final class Failure extends RuntimeException {

@@ -3,7 +3,7 @@ package dev.holdfast.lab.demo;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;

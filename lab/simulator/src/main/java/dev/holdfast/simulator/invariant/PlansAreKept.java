@@ -1,12 +1,12 @@
 package dev.holdfast.simulator.invariant;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.health.GuestFindings;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.plan.Balancing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;

@@ -1,6 +1,6 @@
 package dev.holdfast.simulator.invariant;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 
 /** What happened to a guest's volume on one node. */
 public sealed interface VolumeChange {

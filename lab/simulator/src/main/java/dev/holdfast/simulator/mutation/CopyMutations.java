@@ -1,9 +1,9 @@
 package dev.holdfast.simulator.mutation;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.holdfast.simulator.mutation;
 
-import dev.holdfast.core.copy.CopyRule;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.LevelProof;
 import dev.holdfast.core.fence.LevelState;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.Heartbeat;
@@ -102,7 +101,7 @@ final class PowerMutations {
     static Parts orderNotCompared() {
         return deciding((state, input) -> {
             if (input.body() instanceof FenceReport report
-                    && NodeFencing.of(state.node(report.node())).cut() instanceof CutOrder open) {
+                    && state.node(report.node()).fencingOrNone().cut() instanceof CutOrder open) {
                 FenceReport answer = new FenceReport(
                         report.node(),
                         report.incarnation(),
@@ -123,11 +122,11 @@ final class PowerMutations {
         return deciding((state, input) -> {
             if (input.body() instanceof FenceReport report && report.confirmedOff()) {
                 NodeState node = state.node(report.node());
-                PowerCut off = NodeFencing.of(node).off();
+                PowerCut off = node.fencingOrNone().off();
                 if (node.isLive()
                         && off != null
                         && off.purpose() == CutPurpose.FAILURE
-                        && NodeFencing.of(node).cut() == null) {
+                        && node.fencingOrNone().cut() == null) {
                     return BeliefMutations.unaskedReportBelieved().decide(state, input);
                 }
             }

@@ -2,10 +2,10 @@ package dev.holdfast.simulator.world;
 
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.plan.HostFacts;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
+import dev.holdfast.core.state.Plans;
 import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.holdfast.simulator.world;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.world.engine.Chance;

@@ -10,13 +10,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.PoolState;
 import dev.holdfast.core.node.PoolVerdict;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

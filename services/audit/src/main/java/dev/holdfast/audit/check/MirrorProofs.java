@@ -1,11 +1,11 @@
 package dev.holdfast.audit.check;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.StorageEvent;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.holdfast.audit.receipt;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

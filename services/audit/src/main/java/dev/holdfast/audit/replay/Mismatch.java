@@ -1,7 +1,7 @@
 package dev.holdfast.audit.replay;
 
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 
 /**
  * Where the journal and the fold disagree.

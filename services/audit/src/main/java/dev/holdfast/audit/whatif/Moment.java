@@ -1,7 +1,7 @@
 package dev.holdfast.audit.whatif;
 
 import dev.holdfast.audit.fold.Past;
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -2,12 +2,12 @@ package dev.holdfast.audit.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.holdfast.audit.check;
 
 import dev.holdfast.audit.Recorded;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.input.Consumed;

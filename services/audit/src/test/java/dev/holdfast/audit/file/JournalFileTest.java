@@ -9,7 +9,7 @@ import dev.holdfast.audit.replay.Replay;
 import dev.holdfast.audit.replay.ReplayResult;
 import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.ValueCodec;
 import dev.holdfast.encoding.journal.Chain;

@@ -8,7 +8,7 @@ import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.TargetFacts;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,7 +3,6 @@ package dev.holdfast.backup.work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.message.ClusterSettings;
@@ -11,6 +10,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import java.time.Duration;

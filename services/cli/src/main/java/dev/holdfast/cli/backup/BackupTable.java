@@ -1,6 +1,6 @@
 package dev.holdfast.cli.backup;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.backup.BackupRow;
 import dev.holdfast.view.output.Listing;
 import dev.holdfast.view.output.OutputFormat;

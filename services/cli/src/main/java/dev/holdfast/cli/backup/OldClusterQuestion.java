@@ -1,7 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.terminal.Terminal;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.Failure;
 import java.util.List;
 

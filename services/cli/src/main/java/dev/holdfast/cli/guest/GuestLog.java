@@ -1,7 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.ChangingVerb;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.terminal.Viewer;
 import dev.holdfast.view.output.Fields;
 import java.util.List;

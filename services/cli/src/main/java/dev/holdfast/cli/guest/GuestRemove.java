@@ -3,7 +3,7 @@ package dev.holdfast.cli.guest;
 import dev.holdfast.cli.terminal.Confirmation;
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.ChangingVerb;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.guest.DataDeletion;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;

@@ -8,7 +8,7 @@ import dev.holdfast.cli.verb.Troubles;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.health.ClusterHealth;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;

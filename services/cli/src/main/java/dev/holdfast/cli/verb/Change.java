@@ -1,6 +1,6 @@
 package dev.holdfast.cli.verb;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.guest.NextStart;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;

@@ -3,7 +3,7 @@ package dev.holdfast.cli.watchdog;
 import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
 import dev.holdfast.core.message.OperatorCommand.TestWatchdog;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.fence.WatchdogTesting;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.cost.Plan;

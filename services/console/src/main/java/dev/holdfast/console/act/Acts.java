@@ -6,7 +6,7 @@ import dev.holdfast.console.live.Reading;
 import dev.holdfast.core.alert.Subject;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.StoredText;
+import dev.holdfast.core.text.StoredText;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.read.ClusterAccess;
 import java.time.Duration;

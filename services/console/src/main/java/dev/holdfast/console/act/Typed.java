@@ -1,7 +1,7 @@
 package dev.holdfast.console.act;
 
 import dev.holdfast.console.http.Request;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 
 /**
  * What a person entered into a form. What was left out is empty.

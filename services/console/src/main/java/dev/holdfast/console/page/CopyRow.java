@@ -1,6 +1,6 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.overview.CopyLine;

@@ -1,6 +1,5 @@
 package dev.holdfast.console.page;
 
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.GuestSpec;
@@ -144,7 +143,7 @@ public record Fact(String name, String value) {
     }
 
     private static String levels(NodeState node) {
-        return NodeFencing.of(node).levels().entrySet().stream()
+        return node.fencingOrNone().levels().entrySet().stream()
                 .map(level -> level.getKey()
                         + (FenceFindings.works(node.name(), level.getValue()) ? " (usable)" : " (not usable)"))
                 .collect(Collectors.joining(", "));

@@ -1,6 +1,6 @@
 package dev.holdfast.core.backup;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.core.backup;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 
 /**

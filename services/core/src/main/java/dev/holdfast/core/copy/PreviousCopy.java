@@ -1,6 +1,5 @@
 package dev.holdfast.core.copy;
 
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.core.copy;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.sorted.Sorted;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.List;
 import java.util.Map;
 

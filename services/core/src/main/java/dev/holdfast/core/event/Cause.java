@@ -1,5 +1,6 @@
 package dev.holdfast.core.event;
 
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.reason.StoredReason;
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package dev.holdfast.core.event;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.Message;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.reason.Reason;
-import dev.holdfast.core.state.Move;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.time.Duration;
 import java.util.List;

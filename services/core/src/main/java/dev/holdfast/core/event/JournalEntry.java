@@ -1,6 +1,7 @@
 package dev.holdfast.core.event;
 
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

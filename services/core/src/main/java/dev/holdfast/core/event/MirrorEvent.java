@@ -1,7 +1,7 @@
 package dev.holdfast.core.event;
 
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 
 /** A decision about the mirror or the live migration of a machine. */
 public sealed interface MirrorEvent extends GuestEvent {

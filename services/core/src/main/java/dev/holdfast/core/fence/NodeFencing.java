@@ -1,7 +1,6 @@
 package dev.holdfast.core.fence;
 
 import dev.holdfast.core.sorted.Sorted;
-import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +31,6 @@ public record NodeFencing(
     public NodeFencing {
         levels = Sorted.map(levels);
         restoredAt = List.copyOf(restoredAt);
-    }
-
-    /** That of the node; {@link #NONE} if power fencing was never set for it. */
-    public static NodeFencing of(NodeState node) {
-        return node.fencing() == null ? NONE : node.fencing();
     }
 
     /** What is known of the level as it is set now. */

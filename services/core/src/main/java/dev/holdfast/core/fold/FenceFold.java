@@ -4,7 +4,6 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.CutOrder;
 import dev.holdfast.core.fence.CutPurpose;
-import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FenceTest;
 import dev.holdfast.core.fence.FenceTestStage;
@@ -18,6 +17,7 @@ import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.fence.PowerOnOrder;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.safety.CutRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class FenceFold {
 
     static ClusterState apply(ClusterState state, FenceEvent event) {
         NodeState node = state.node(event.node());
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         Duration now = state.clock().now();
         NodeFencing next = switch (event) {
             case FenceEvent.FenceNode order -> ordered(fencing, order, now);
@@ -87,7 +87,7 @@ final class FenceFold {
         ClusterState next = state;
         for (String name : names) {
             NodeState node = state.node(name);
-            NodeFencing fencing = NodeFencing.of(node);
+            NodeFencing fencing = node.fencingOrNone();
             Map<String, LevelState> levels = new TreeMap<>();
             for (FenceLevel level : state.settings().levelsOf(name)) {
                 levels.put(

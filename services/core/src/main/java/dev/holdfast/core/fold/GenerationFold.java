@@ -1,11 +1,11 @@
 package dev.holdfast.core.fold;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.MachineSpec;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestEdit;
+import dev.holdfast.core.volume.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

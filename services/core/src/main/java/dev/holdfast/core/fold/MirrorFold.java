@@ -1,16 +1,16 @@
 package dev.holdfast.core.fold;
 
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestEdit;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.Outage;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Map;
 
 /** What events do to a machine's mirror and live migration. */

@@ -6,7 +6,7 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.GuestPlan;
-import dev.holdfast.core.plan.Plans;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.reason.Reason;
@@ -14,8 +14,8 @@ import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Plans;
 import java.time.Duration;
 import java.util.List;
 

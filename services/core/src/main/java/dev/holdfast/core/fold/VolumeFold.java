@@ -1,5 +1,6 @@
 package dev.holdfast.core.fold;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.event.GuestEvent;
@@ -7,17 +8,16 @@ import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.volume.FoundBranch;
+import dev.holdfast.core.volume.LastWriter;
 import java.time.Duration;
 import java.util.List;
 

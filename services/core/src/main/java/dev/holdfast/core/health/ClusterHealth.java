@@ -1,14 +1,13 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,7 +161,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                             Area.NODE, name, "Node " + name + " " + standing(node.liveness()) + spare, advice(node))));
         } else if (node.closed() != null) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
-                    NodeFencing.of(node).closed() != null ? ""
+                    node.fencingOrNone().closed() != null ? ""
                             : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
         }
         findings.addAll(FenceFindings.of(state.settings(), node));
@@ -185,7 +184,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
     }
 
     private static String advice(NodeState node) {
-        if (node.liveness() == Liveness.FENCED && NodeFencing.of(node).off() != null) {
+        if (node.liveness() == Liveness.FENCED && node.fencingOrNone().off() != null) {
             return "its power may be off: see 'fence list'; to switch it on now, run 'fence on " + node.name() + "'";
         }
         return switch (node.liveness()) {

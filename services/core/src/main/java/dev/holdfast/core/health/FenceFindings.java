@@ -29,7 +29,7 @@ public final class FenceFindings {
     /** None for a node that the settings give no level: that is the operator's choice. */
     static List<Finding> of(ClusterSettings settings, NodeState node) {
         List<FenceLevel> levels = settings.levelsOf(node.name());
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         String name = node.name();
         if (levels.isEmpty() || fencing.test() != null) {
             return List.of();

@@ -5,12 +5,12 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.HostFacts;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Plans;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ final class PlanFindings {
 
     private static Finding disarmed(ClusterState state, Disarming disarming) {
         Duration left = disarming.until().minus(state.clock().now());
-        String awaited = String.join(", ", Disarming.awaited(state));
+        String awaited = String.join(", ", PlanProgress.awaited(state));
         if (!state.settings().disarmed()) {
             return ofCluster(
                     true,
@@ -90,7 +90,7 @@ final class PlanFindings {
     /** A mirror takes a moment to end, and a live migration that began before 'disarm' goes on. */
     private static String stillOnTheNetwork(ClusterState state) {
         String guests = state.guests().values().stream()
-                .filter(Disarming::needsTheNetwork)
+                .filter(PlanProgress::needsTheNetwork)
                 .map(GuestState::name)
                 .collect(Collectors.joining(", "));
         return guests.isEmpty() || !state.hasRules(RulesVersion.V4)

@@ -254,4 +254,17 @@ public record ClusterSettings(
                 + (nodeKeys.isEmpty() ? "" : ", signed")
                 + (why.isBlank() ? "" : " (" + why + ")");
     }
+
+    /**
+     * What would be left of a node's lease if it were the usual one. Only that says whether the log still answers the node.
+     *
+     * @param settings null if none are known
+     */
+    public static Duration usualMargin(ClusterSettings settings, Duration margin) {
+        if (settings == null || margin.toDays() == 0) {
+            return margin;
+        }
+        Duration left = margin.minus(Disarming.LEASE).plus(settings.timing().lease());
+        return left.isNegative() ? Duration.ZERO : left;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.core.message;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

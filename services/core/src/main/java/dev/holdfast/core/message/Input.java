@@ -1,7 +1,5 @@
 package dev.holdfast.core.message;
 
-import dev.holdfast.core.event.Position;
-
 /**
  * One record as the decision maker consumed it.
  *

@@ -1,8 +1,9 @@
 package dev.holdfast.core.message;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.CopyCheck;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;

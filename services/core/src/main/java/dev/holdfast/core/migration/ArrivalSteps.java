@@ -8,6 +8,7 @@ import static dev.holdfast.core.migration.ArrivalAction.REFUSE;
 import static dev.holdfast.core.migration.ArrivalAction.RUN_MACHINE;
 import static dev.holdfast.core.migration.ArrivalAction.SAY_PREPARED;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.migration.ArrivalFacts.Start;
 import dev.holdfast.core.migration.ArrivalState.Asked;
 import dev.holdfast.core.migration.ArrivalState.Linking;
@@ -19,7 +20,6 @@ import dev.holdfast.core.migration.ArrivalState.Refused;
 import dev.holdfast.core.migration.ArrivalState.Resuming;
 import dev.holdfast.core.migration.ArrivalState.Running;
 import dev.holdfast.core.migration.ArrivalState.Starting;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
 import java.util.List;

@@ -18,6 +18,7 @@ import static dev.holdfast.core.migration.DepartureAction.SETTLE;
 import static dev.holdfast.core.migration.DepartureAction.TAKE_LAST_SNAPSHOT;
 import static dev.holdfast.core.migration.DepartureAction.TAKE_TURN;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.migration.DepartureState.Checking;
 import dev.holdfast.core.migration.DepartureState.Comparing;
@@ -34,7 +35,6 @@ import dev.holdfast.core.migration.DepartureState.Sending;
 import dev.holdfast.core.migration.DepartureState.Snapshotting;
 import dev.holdfast.core.migration.DepartureState.Stays;
 import dev.holdfast.core.mirror.Delivery;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;

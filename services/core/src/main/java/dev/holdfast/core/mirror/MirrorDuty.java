@@ -1,5 +1,6 @@
 package dev.holdfast.core.mirror;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.holdfast.core.mirror;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Collection;
 import java.util.Set;
 

@@ -1,5 +1,7 @@
 package dev.holdfast.core.mirror;
 
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.mirror.MirrorFacts.LinkStatus;
 import dev.holdfast.core.mirror.MirrorFacts.Role;
 import dev.holdfast.core.mirror.MirrorState.Alone;

@@ -1,2 +1,5 @@
-/** Synchronous mirrors and live migration: what the log records of them, and what a node owes it. */
+/**
+ * What a node does about a synchronous mirror, as a pure state machine. Begin at {@code Mirroring}. What the log
+ * records of a mirror is in {@code core.copy}.
+ */
 package dev.holdfast.core.mirror;

@@ -1,13 +1,9 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.sorted.Sorted;
-import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * The whole cluster stops, or has stopped.
@@ -39,30 +35,5 @@ public record ClusterStop(
     /** Whether that host has to switch itself off now. One that has booted since stays on. */
     public boolean switchesOff(String node, Incarnation incarnation) {
         return powerOff && stage == Stage.STOPPED && boots.getOrDefault(node, -1L) == incarnation.boot();
-    }
-
-    /** That the cluster is stopped, and what the stop has not achieved. */
-    public static Reason outcome(ClusterState state) {
-        String running = named(state, guest -> !guest.runners().isEmpty());
-        String uncopied = named(
-                state,
-                guest -> guest.isWanted()
-                        && guest.lastWriter() != null
-                        && guest.replicas().values().stream()
-                                .noneMatch(copy -> guest.plan().isFinal(copy, guest.finalSnapshot())));
-        return Reason.of(
-                "stop-complete",
-                "the cluster is stopped%s%s",
-                running.isEmpty() ? "" : Reason.of("stop-left-running", "; these may still run: %s", running),
-                uncopied.isEmpty() ? "" : Reason.of("stop-left-uncopied", "; these have no last copy: %s", uncopied));
-    }
-
-    private static String named(ClusterState state, Predicate<GuestState> which) {
-        return String.join(
-                ", ",
-                state.guests().values().stream()
-                        .filter(which)
-                        .map(GuestState::name)
-                        .toList());
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.builder.Buildable;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.core.plan;
 
 import dev.holdfast.core.guest.ByteSizeText;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.text.StoredText;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

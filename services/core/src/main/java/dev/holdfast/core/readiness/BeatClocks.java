@@ -1,7 +1,6 @@
 package dev.holdfast.core.readiness;
 
 import dev.holdfast.core.message.Heartbeat;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.ClusterState;
@@ -10,6 +9,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeEdit;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

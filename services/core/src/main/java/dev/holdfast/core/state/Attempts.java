@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.guest.RestartPolicy;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.sorted.Sorted;
 import java.time.Duration;
 import java.util.Collection;

@@ -3,9 +3,9 @@ package dev.holdfast.core.state;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.BackupWait;
 import dev.holdfast.core.backup.BackupsEdit;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.sorted.Sorted;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.function.Consumer;
 

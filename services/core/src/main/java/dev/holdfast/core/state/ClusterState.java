@@ -5,7 +5,6 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.sorted.Sorted;
 import java.util.Collection;

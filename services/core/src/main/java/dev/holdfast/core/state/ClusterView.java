@@ -3,7 +3,6 @@ package dev.holdfast.core.state;
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.plan.Plans;
 import java.util.List;
 import java.util.Map;
 

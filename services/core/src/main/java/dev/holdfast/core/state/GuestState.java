@@ -1,19 +1,21 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.backup.Backups;
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.GuestPlan;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.sorted.Sorted;
+import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.core.volume.NamedSnapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.time.Duration;
 import java.util.Collection;

@@ -127,6 +127,11 @@ public record NodeState(
         return host == null ? List.of() : host.interfaces();
     }
 
+    /** What the log knows about its power; {@link NodeFencing#NONE} if power fencing was never set for it. */
+    public NodeFencing fencingOrNone() {
+        return fencing == null ? NodeFencing.NONE : fencing;
+    }
+
     /** Whether something stands for a hardware timer on it. */
     public boolean hasGuard() {
         return guardKind != null && !guardKind.equals("none");

@@ -1,9 +1,9 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.volume.CopyCheck;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

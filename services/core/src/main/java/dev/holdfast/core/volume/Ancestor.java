@@ -1,7 +1,5 @@
 package dev.holdfast.core.volume;
 
-import dev.holdfast.core.message.Snapshot;
-
 /**
  * The newest snapshot of earlier epochs that an owner had of a guest when it started it: all that the volume holds goes back
  * to it.

@@ -1,6 +1,5 @@
 package dev.holdfast.core.volume;
 
-import dev.holdfast.core.message.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
@@ -8,7 +9,6 @@ import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import java.util.List;
 import java.util.Map;

@@ -16,11 +16,11 @@ import static dev.holdfast.core.migration.DepartureAction.SETTLE;
 import static dev.holdfast.core.migration.DepartureAction.TAKE_LAST_SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.mirror.Delivery;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorOwner;
 import dev.holdfast.core.node.Runner;
 import java.util.ArrayList;

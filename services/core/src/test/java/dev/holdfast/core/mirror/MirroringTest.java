@@ -2,9 +2,10 @@ package dev.holdfast.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.MirrorFacts.Handover;
 import dev.holdfast.core.mirror.MirrorFacts.LinkStatus;
 import dev.holdfast.core.mirror.MirrorFacts.Machine;
@@ -12,6 +13,7 @@ import dev.holdfast.core.mirror.MirrorFacts.Role;
 import dev.holdfast.core.mirror.MirrorFacts.Volume;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

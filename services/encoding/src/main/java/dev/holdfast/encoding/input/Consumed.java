@@ -1,7 +1,7 @@
 package dev.holdfast.encoding.input;
 
 import dev.holdfast.core.event.JournalEntry.JournalInput;
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.holdfast.encoding.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.encoding.Codecs;

@@ -3,7 +3,6 @@ package dev.holdfast.encoding.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.backup.BackupProgress;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.guest.BackupPolicy;
@@ -16,6 +15,7 @@ import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.core.message.FenceReport;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.PowerOnReport;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;

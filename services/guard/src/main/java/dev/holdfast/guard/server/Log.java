@@ -1,6 +1,6 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

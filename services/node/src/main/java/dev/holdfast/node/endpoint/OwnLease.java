@@ -3,7 +3,6 @@ package dev.holdfast.node.endpoint;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.core.health.LogAge;
 import dev.holdfast.core.message.ClusterSettings;
-import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.node.agent.Agent;
@@ -38,7 +37,7 @@ public record OwnLease(
 
     /** The time since the newest heartbeat that the log took, as far as this node can tell. The settings must be known. */
     Duration logAge() {
-        Duration left = Disarming.usualMargin(settings, margin);
+        Duration left = ClusterSettings.usualMargin(settings, margin);
         if (!left.isPositive()) {
             return promises.map(PromiseStatus::unacknowledged).orElse(LogAge.limit(settings.timing()));
         }

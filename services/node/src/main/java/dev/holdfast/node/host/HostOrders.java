@@ -2,8 +2,8 @@ package dev.holdfast.node.host;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.RollingReboot;
+import dev.holdfast.core.state.Plans;
 import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;

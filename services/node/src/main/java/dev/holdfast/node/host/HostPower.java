@@ -2,10 +2,10 @@ package dev.holdfast.node.host;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.DecisionWatch;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Plans;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.node.process.Poller;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.holdfast.node.host;
 
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;
-import dev.holdfast.core.plan.Plans;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Plans;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.holdfast.node.metrics;
 
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.LogAge;
@@ -8,7 +7,6 @@ import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.PoolState;
-import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.NodeChecks;
@@ -129,7 +127,7 @@ public final class Metrics implements AutoCloseable {
         boolean majority = sample.cluster().map(view -> !view.suspended()).orElse(false);
         // What was read last says nothing of a log that does not answer any more: the lease does.
         one("holdfast_quorate", "1 if the log says that a majority of voters is live, and acknowledges this node's heartbeats.",
-                flag(majority && (Disarming.usualMargin(sample.cluster().get().settings(), lease).isPositive() || isInHiccup(sample))));
+                flag(majority && (ClusterSettings.usualMargin(sample.cluster().get().settings(), lease).isPositive() || isInHiccup(sample))));
         one("holdfast_frozen", "1 if the log is in doubt and nothing is started.",
                 flag(sample.cluster().map(view -> view.frozen() != null).orElse(false)));
     }
@@ -235,7 +233,7 @@ public final class Metrics implements AutoCloseable {
         sample.cluster().map(ClusterView::settings).map(ClusterSettings::fencing).ifPresent(set -> sample.nodes().forEach(each ->
                 set.levelsOf(each.name()).forEach(level -> levels.put(
                         Tags.of("node", each.name(), "level", level.name()),
-                        flag(FenceFindings.works(each.name(), NodeFencing.of(each).level(level)))))));
+                        flag(FenceFindings.works(each.name(), each.fencingOrNone().level(level)))))));
         gauge("holdfast_fence_level_ok", "1 if the fence level is tested, and another node last read its power as on.", levels);
         Map<Tags, Double> silences = new HashMap<>();
         Map<String, Duration> longest = tally.silences().all();

@@ -2,9 +2,9 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.schemas.Topic;

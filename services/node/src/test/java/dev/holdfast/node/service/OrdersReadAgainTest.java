@@ -16,7 +16,7 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.schemas.SchemaCatalogue;

@@ -3,7 +3,6 @@ package dev.holdfast.operations.fence;
 import dev.holdfast.core.fence.AgentFamily;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelSteps;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.view.fence.LevelRow;
@@ -79,7 +78,8 @@ record CheckRound(ClusterState before, List<String> nodes) {
     private boolean isNew(LevelRow row, String reader) {
         LevelReading reading = row.state().readings().get(reader);
         return reading != null
-                && !reading.equals(NodeFencing.of(before.node(row.node()))
+                && !reading.equals(before.node(row.node())
+                        .fencingOrNone()
                         .level(row.level())
                         .readings()
                         .get(reader));

@@ -2,7 +2,6 @@ package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.EarlierData;
-import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.Needs;
@@ -10,6 +9,7 @@ import dev.holdfast.core.readiness.NodeChecks;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.Failure;

@@ -1,8 +1,8 @@
 package dev.holdfast.operations.guest;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.ProgressListener;

@@ -2,13 +2,12 @@ package dev.holdfast.operations.plan;
 
 import dev.holdfast.core.decide.balance.Corrections;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.health.PlanProgress;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.PlainText;
-import dev.holdfast.core.plan.ClusterStop;
-import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.plan.RollingReboot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
@@ -87,7 +86,7 @@ public record PlannedWork(OperationContext context) {
         if (stopped.plans().stop() == null) {
             throw Failure.failed("the cluster was started again meanwhile; see 'events'");
         }
-        return answer.withText(ClusterStop.outcome(stopped).text()
+        return answer.withText(PlanProgress.outcomeOfStop(stopped).text()
                 + (powerOff ? ". The hosts go off now" : ". You can switch the hosts off")
                 + ". It starts by itself when they have booted" + (powerOff ? "" : ", or with 'cluster start'"));
     }
@@ -134,13 +133,13 @@ public record PlannedWork(OperationContext context) {
     }
 
     private static Optional<String> awaited(ClusterState state) {
-        return Optional.of(Disarming.awaited(state))
+        return Optional.of(PlanProgress.awaited(state))
                 .filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> "waiting for " + String.join(", ", nodes));
     }
 
     private static Optional<String> mirrored(ClusterState state) {
-        return Optional.of(names(state, guest -> Corrections.isUnderWay(guest) || Disarming.needsTheNetwork(guest)))
+        return Optional.of(names(state, guest -> Corrections.isUnderWay(guest) || PlanProgress.needsTheNetwork(guest)))
                 .filter(names -> !names.isEmpty())
                 .map(names -> "waiting for the mirror or the move of " + names + " to end");
     }

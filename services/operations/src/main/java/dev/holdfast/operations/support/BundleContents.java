@@ -1,6 +1,6 @@
 package dev.holdfast.operations.support;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.output.Size;
 import java.util.ArrayList;
 import java.util.List;

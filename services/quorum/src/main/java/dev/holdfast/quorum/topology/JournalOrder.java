@@ -1,6 +1,6 @@
 package dev.holdfast.quorum.topology;
 
-import dev.holdfast.core.event.Position;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.CloudEvent;
 import dev.holdfast.encoding.Received;

@@ -6,10 +6,10 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.health.PlanProgress;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.PoolHealth;
-import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.DeadLetter;
 import dev.holdfast.encoding.StateKey;
@@ -88,7 +88,7 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
     }
 
     private static boolean changesDisarming(Step step) {
-        return step.before().plans().disarming() != null && !Disarming.awaited(step.before()).equals(Disarming.awaited(step.turn().state()));
+        return step.before().plans().disarming() != null && !PlanProgress.awaited(step.before()).equals(PlanProgress.awaited(step.turn().state()));
     }
 
     private static boolean changesFencing(Step step) {

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.NodeEvent.ImpersonationRejected;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Impersonation;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;

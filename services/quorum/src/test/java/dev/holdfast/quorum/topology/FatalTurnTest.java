@@ -3,8 +3,8 @@ package dev.holdfast.quorum.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.encoding.input.Consumed;

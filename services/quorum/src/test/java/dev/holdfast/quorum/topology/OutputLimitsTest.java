@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.Tombstone;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;

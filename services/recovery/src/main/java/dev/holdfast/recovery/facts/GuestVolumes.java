@@ -4,7 +4,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.VolumeKind;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.migration.ArrivalAction;
 import dev.holdfast.core.migration.ArrivalFacts;
 import dev.holdfast.core.migration.ArrivalState;
 import dev.holdfast.core.migration.ArrivalSteps;
 import dev.holdfast.core.migration.TaskResult;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MigrationMonitor;
 import dev.holdfast.qemu.monitor.MonitorDialog;

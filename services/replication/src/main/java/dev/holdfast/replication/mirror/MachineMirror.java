@@ -1,11 +1,10 @@
 package dev.holdfast.replication.mirror;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.migration.DepartureSteps;
 import dev.holdfast.core.mirror.Delivery;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorAction;
 import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.mirror.MirrorFacts;
@@ -14,6 +13,7 @@ import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.client.WritePause;
 import dev.holdfast.replication.transfer.Tunnel;

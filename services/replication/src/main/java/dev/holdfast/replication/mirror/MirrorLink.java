@@ -1,6 +1,6 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.mirror.Change;
 import java.io.IOException;

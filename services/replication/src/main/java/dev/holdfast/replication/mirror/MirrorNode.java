@@ -1,9 +1,9 @@
 package dev.holdfast.replication.mirror;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.storage.mirror.MirrorStore;

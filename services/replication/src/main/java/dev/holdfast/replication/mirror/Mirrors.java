@@ -1,9 +1,9 @@
 package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.volume.Failure;

@@ -1,6 +1,6 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

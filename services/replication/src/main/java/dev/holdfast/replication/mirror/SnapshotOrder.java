@@ -1,7 +1,7 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Delivery;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 

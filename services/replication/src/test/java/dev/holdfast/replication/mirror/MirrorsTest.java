@@ -2,15 +2,15 @@ package dev.holdfast.replication.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.mirror.MirrorStore;

@@ -1,7 +1,7 @@
 package dev.holdfast.storage.capture;
 
 import dev.holdfast.core.guest.ByteSizeText;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileCalls;
 import dev.holdfast.host.file.FileTree;

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.DiskCopies;
 import dev.holdfast.storage.capture.ImageScan;

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.manifest;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.volume.StoredSnapshot;

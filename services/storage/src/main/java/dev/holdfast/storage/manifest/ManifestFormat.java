@@ -1,7 +1,7 @@
 package dev.holdfast.storage.manifest;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.HardLink;

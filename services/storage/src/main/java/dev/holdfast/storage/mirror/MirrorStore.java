@@ -1,9 +1,9 @@
 package dev.holdfast.storage.mirror;
 
-import dev.holdfast.core.copy.CopyRule;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.volume.TrackedDisks;

@@ -1,7 +1,7 @@
 package dev.holdfast.storage.mirror;
 
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.scrub.DirectFile;
 import dev.holdfast.storage.volume.Pace;
 import dev.holdfast.storage.volume.StoredSnapshot;

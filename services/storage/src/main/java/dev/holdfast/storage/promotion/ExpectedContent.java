@@ -1,6 +1,6 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.copy.CopyRule;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FolderCheck;

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.storage.mirror.Change;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.volume.Failure;

@@ -1,6 +1,6 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.copy.CopyRule;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.volume.Ancestor;
 import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.storage.volume.Aside;

@@ -1,10 +1,10 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.core.volume.VolumeRule;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;

@@ -1,8 +1,8 @@
 package dev.holdfast.storage.promotion;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.storage.volume.VolumeName;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CopyRule;
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.core.volume.VolumeRule;
 import dev.holdfast.storage.promotion.VolumeRefusal.Reason;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;

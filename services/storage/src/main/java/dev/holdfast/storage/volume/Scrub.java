@@ -1,6 +1,6 @@
 package dev.holdfast.storage.volume;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.volume.CopyCheck;
 import java.io.IOException;
 import java.time.Instant;

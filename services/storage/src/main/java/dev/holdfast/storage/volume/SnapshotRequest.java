@@ -1,7 +1,7 @@
 package dev.holdfast.storage.volume;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.function.Supplier;
 

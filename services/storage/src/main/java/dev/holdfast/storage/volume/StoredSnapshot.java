@@ -1,6 +1,6 @@
 package dev.holdfast.storage.volume;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.OptionalInt;
 
 /**

@@ -2,7 +2,7 @@ package dev.holdfast.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.mirror.Change;

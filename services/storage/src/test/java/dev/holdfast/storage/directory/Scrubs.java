@@ -1,6 +1,6 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.volume.CopyCheck;
 import dev.holdfast.storage.volume.Pace;
 import dev.holdfast.storage.volume.Scrub;

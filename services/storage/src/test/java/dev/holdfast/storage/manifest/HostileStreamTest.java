@@ -3,7 +3,7 @@ package dev.holdfast.storage.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.directory.IncrementFormat;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.Entry.Directory;

@@ -2,8 +2,8 @@ package dev.holdfast.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.promotion.MirrorPromotion;
 import dev.holdfast.storage.promotion.Promotion;

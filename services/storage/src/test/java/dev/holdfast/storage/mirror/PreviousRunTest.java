@@ -2,19 +2,19 @@ package dev.holdfast.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.promotion.MirrorPromotion;
 import dev.holdfast.storage.promotion.Promotion;

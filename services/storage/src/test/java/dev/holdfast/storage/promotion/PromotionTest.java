@@ -102,7 +102,7 @@ class PromotionTest {
 
     @Test
     void aReplicaOlderThanTheMinimumIsRefused() {
-        var later = new dev.holdfast.core.message.Snapshot("1-3-x", 1, 3, Duration.ZERO, "a", Store.LIFE);
+        var later = new dev.holdfast.core.volume.Snapshot("1-3-x", 1, 3, Duration.ZERO, "a", Store.LIFE);
         Command command = new Command(Store.GUEST, 2, Store.LIFE, Optional.of(later));
 
         assertThat(reason(target.promotion(Steps.NONE).run(command))).isEqualTo(Reason.TOO_OLD);

@@ -3,7 +3,7 @@ package dev.holdfast.storage.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.promotion.Promotion;

@@ -3,10 +3,10 @@ package dev.holdfast.storage.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.volume.Ancestor;
 import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.mirror.MirrorStore;

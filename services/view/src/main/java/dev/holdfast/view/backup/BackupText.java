@@ -6,7 +6,7 @@ import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.Passwords;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import dev.holdfast.view.output.Span;

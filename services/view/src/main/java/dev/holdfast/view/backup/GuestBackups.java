@@ -8,7 +8,7 @@ import dev.holdfast.core.backup.BackupTimes;
 import dev.holdfast.core.backup.Backups;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.guest.BackupPolicy;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Size;
 import java.time.Duration;

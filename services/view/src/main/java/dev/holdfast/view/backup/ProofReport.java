@@ -2,8 +2,8 @@ package dev.holdfast.view.backup;
 
 import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.backup.Proof;
-import dev.holdfast.core.message.PlainText;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupLedger.Entry;
 import dev.holdfast.view.backup.BackupLedger.Filed;

@@ -4,11 +4,11 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.Observation;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 
 /** A switchover as if it were over: the guest takes room on the target alone, and has left a replica behind. */

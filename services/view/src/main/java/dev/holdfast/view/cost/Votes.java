@@ -60,7 +60,7 @@ record Votes(int left, int voters, List<String> missing, List<String> guards) {
         if (node.shutdown() != null) {
             return "is being shut down, and counts again after its restart";
         }
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         if (fencing.test() != null || fencing.cut() != null || fencing.isReadOff()) {
             return "is being switched off";
         }

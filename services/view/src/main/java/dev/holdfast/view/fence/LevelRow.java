@@ -3,7 +3,6 @@ package dev.holdfast.view.fence;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.health.FenceFindings;
 import dev.holdfast.core.message.ClusterSettings;
@@ -29,7 +28,7 @@ public record LevelRow(String node, FenceLevel level, LevelState state) {
                 ? List.of(new LevelRow(node.name(), null, null))
                 : levels.stream()
                         .map(level -> new LevelRow(
-                                node.name(), level, NodeFencing.of(node).level(level)))
+                                node.name(), level, node.fencingOrNone().level(level)))
                         .toList();
     }
 

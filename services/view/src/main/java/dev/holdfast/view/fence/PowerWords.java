@@ -19,7 +19,7 @@ public final class PowerWords {
 
     /** Such as {@code being cut by b}; null if nothing happens to it. */
     public static String now(NodeState node) {
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         PowerCut off = fencing.off();
         if (fencing.cut() != null) {
             return "being cut by " + fencing.cut().by();

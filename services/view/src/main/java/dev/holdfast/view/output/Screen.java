@@ -1,6 +1,6 @@
 package dev.holdfast.view.output;
 
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.alert.Trouble;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.guest.Passwords;
-import dev.holdfast.core.message.PlainText;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.view.output.Fields;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,14 +1,14 @@
 package dev.holdfast.view.overview;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.ReplicaReport.TransferUnderWay;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Replication;
 import dev.holdfast.core.volume.CopyCheck;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

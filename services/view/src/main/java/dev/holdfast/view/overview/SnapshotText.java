@@ -1,6 +1,6 @@
 package dev.holdfast.view.overview;
 
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 
 /** A snapshot in a few letters: epoch, sequence and the beginning of what tells it from all others. */
 public final class SnapshotText {

@@ -15,7 +15,7 @@ import dev.holdfast.core.event.GuestEvent.StopGuest;
 import dev.holdfast.core.event.StorageEvent.GuestRenamed;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.state.Move;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.view.Failure;
 import java.time.Duration;
 import java.util.HashMap;

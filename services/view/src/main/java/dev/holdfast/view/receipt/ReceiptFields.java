@@ -2,10 +2,10 @@ package dev.holdfast.view.receipt;
 
 import dev.holdfast.audit.receipt.Line;
 import dev.holdfast.audit.receipt.Receipt;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.FenceEvent.PowerReadOff;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.view.journal.WhyFields;
 import dev.holdfast.view.output.Fields;
 

@@ -3,11 +3,11 @@ package dev.holdfast.view.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.FillingDisk;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;

@@ -1,7 +1,6 @@
 package dev.holdfast.lab.bench.decide;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
@@ -15,9 +14,9 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.HostReport;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
@@ -27,6 +26,7 @@ import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;

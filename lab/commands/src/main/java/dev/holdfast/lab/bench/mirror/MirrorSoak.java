@@ -1,8 +1,8 @@
 package dev.holdfast.lab.bench.mirror;
 
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.qemu.monitor.MonitorDialog;

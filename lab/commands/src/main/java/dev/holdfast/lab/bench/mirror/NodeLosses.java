@@ -1,6 +1,6 @@
 package dev.holdfast.lab.bench.mirror;
 
-import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.LocalCluster;

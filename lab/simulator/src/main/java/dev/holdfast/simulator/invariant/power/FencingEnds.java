@@ -18,7 +18,7 @@ public final class FencingEnds extends Invariant {
 
     /** What is still being done about the power of that node; null for nothing. */
     public static String underWay(NodeState node) {
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         if (fencing.cut() != null || fencing.test() != null) {
             return String.valueOf(fencing.test() != null ? fencing.test() : fencing.cut());
         }
@@ -38,7 +38,7 @@ public final class FencingEnds extends Invariant {
             for (NodeState node : state.nodes().values()) {
                 require(underWay(node) == null, node.name() + " does not come to the end of " + underWay(node));
                 require(
-                        !off.contains(node.name()) || NodeFencing.of(node).off() != null,
+                        !off.contains(node.name()) || node.fencingOrNone().off() != null,
                         node.name() + " stays off, and nobody says so");
             }
         }

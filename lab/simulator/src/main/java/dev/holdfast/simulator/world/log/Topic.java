@@ -1,8 +1,8 @@
 package dev.holdfast.simulator.world.log;
 
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.holdfast.simulator.world.power;
 
 import dev.holdfast.core.event.FenceEvent.FenceNode;
-import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
 import dev.holdfast.core.message.FenceReport;
+import dev.holdfast.core.safety.CutRule;
 import dev.holdfast.simulator.invariant.PowerStep;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Machine;

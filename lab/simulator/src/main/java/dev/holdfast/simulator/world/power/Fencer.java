@@ -8,15 +8,14 @@ import dev.holdfast.core.event.FenceEvent.FencingWithdrawn;
 import dev.holdfast.core.event.FenceEvent.PowerOnNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.PowerOnReport;
+import dev.holdfast.core.safety.CutRule;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Reports;
@@ -61,7 +60,7 @@ public final class Fencer {
     private void checkAll() {
         settings.fencing().nodes().forEach((node, levels) -> {
             NodeState known = life.world.committed().node(node);
-            if (known.isLive() && NodeFencing.of(known).cut() == null) {
+            if (known.isLive() && known.fencingOrNone().cut() == null) {
                 checks.check(node, levels, null);
             }
         });

@@ -3,7 +3,6 @@ package dev.holdfast.simulator.world.power;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelSteps;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.FenceCheck;
 import dev.holdfast.simulator.world.Life;
@@ -94,7 +93,10 @@ final class LevelChecks {
 
     private void report(String node, FenceLevel level, Power power, String guid, String commandId) {
         String by = life.machine.name;
-        LevelReading known = NodeFencing.of(life.world.committed().node(node))
+        LevelReading known = life.world
+                .committed()
+                .node(node)
+                .fencingOrNone()
                 .level(level)
                 .readings()
                 .get(by);

@@ -2,7 +2,6 @@ package dev.holdfast.simulator.world.power;
 
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.PowerStep;
@@ -73,7 +72,9 @@ public final class PowerSetup {
                         await(() -> world.committed().answered().contains(id) && isQuiet());
                         runUntil.test(world.now() + 2 * Chance.SECOND);
                     }
-                    boolean used = NodeFencing.of(world.committed().node(node))
+                    boolean used = world.committed()
+                            .node(node)
+                            .fencingOrNone()
                             .level(level)
                             .isUsable();
                     world.invariants.power(new PowerStep.Tested(

@@ -1,9 +1,9 @@
 package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
 import dev.holdfast.simulator.world.Life;

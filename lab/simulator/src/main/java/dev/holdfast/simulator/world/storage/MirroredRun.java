@@ -1,11 +1,10 @@
 package dev.holdfast.simulator.world.storage;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.mirror.Delivery;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.mirror.MirrorAction;
 import dev.holdfast.core.mirror.MirrorDuty;
 import dev.holdfast.core.mirror.MirrorFacts;
@@ -14,6 +13,7 @@ import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts.Slip;
 import dev.holdfast.simulator.world.Life;

@@ -1,21 +1,21 @@
 package dev.holdfast.simulator.world.storage;
 
-import dev.holdfast.core.copy.CopyRule;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.safety.CopyRule;
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.ReplicaFloor.Purpose;
-import dev.holdfast.core.volume.VolumeRule;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.Machine;
 import dev.holdfast.simulator.world.World;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 
 /** Orders by which a volume changes hands, as one life carries them out (rule R11). */

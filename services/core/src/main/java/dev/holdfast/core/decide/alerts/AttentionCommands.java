@@ -9,9 +9,9 @@ import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.text.StoredText;
 import java.time.Duration;
 import java.util.List;
 

@@ -7,8 +7,6 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.BackupObservation;
@@ -16,6 +14,8 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
+import dev.holdfast.core.volume.Snapshot;
 
 /**
  * The snapshot for a requested backup of a stopped guest. Its last writer sends a final snapshot to one node, as for a move, but nothing

@@ -8,7 +8,6 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
@@ -142,7 +141,7 @@ public final class FenceCommands {
                 .map(state::node)
                 .filter(voter -> voter.isLive()
                         && !voter.name().equals(node.name())
-                        && !NodeFencing.of(voter).isReadOff())
+                        && !voter.fencingOrNone().isReadOff())
                 .count();
         return state.isHalted()
                         || Majority.reached(

@@ -3,7 +3,6 @@ package dev.holdfast.core.decide.fencing;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.Power;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
@@ -39,7 +38,7 @@ final class Fencers {
     private static boolean isFit(ClusterState state, NodeState node) {
         return node.isLive()
                 && node.settingsVersion() == state.settings().version()
-                && NodeFencing.of(node).cut() == null;
+                && node.fencingOrNone().cut() == null;
     }
 
     private static long reached(ClusterState state, NodeState victim, List<FenceLevel> levels, String reader) {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.fencing;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
@@ -19,7 +20,6 @@ import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.Runner;

@@ -10,7 +10,6 @@ import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelProof;
 import dev.holdfast.core.fence.LevelReading;
 import dev.holdfast.core.fence.LevelState;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.FenceCheck;
@@ -69,7 +68,7 @@ final class LevelVerification {
             PowerRules.refuse(turn, Answer.noNode(state, check.by()));
             return;
         }
-        LevelState before = NodeFencing.of(state.node(check.node())).levels().get(check.level());
+        LevelState before = state.node(check.node()).fencingOrNone().levels().get(check.level());
         if (before == null || !before.digest().equals(check.digest())) {
             return;
         }
@@ -176,7 +175,7 @@ final class LevelVerification {
     private static Optional<String> owner(ClusterState state, String except, String machine) {
         return state.settings().nodes().stream()
                 .filter(node -> !node.equals(except))
-                .filter(node -> NodeFencing.of(state.node(node)).levels().values().stream()
+                .filter(node -> state.node(node).fencingOrNone().levels().values().stream()
                         .anyMatch(level -> BmcId.same(machine(level.readings().get(node)), machine)))
                 .findFirst();
     }

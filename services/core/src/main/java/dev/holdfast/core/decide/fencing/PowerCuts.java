@@ -14,7 +14,6 @@ import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FenceTestStage;
 import dev.holdfast.core.fence.LevelSteps;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.fence.PowerCut;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.ClusterSettings;
@@ -56,7 +55,7 @@ final class PowerCuts {
     /** F4: only the answer to the open order counts. */
     static void answered(Turn turn, FenceReport report) {
         NodeState node = turn.state().node(report.node());
-        CutOrder cut = NodeFencing.of(node).cut();
+        CutOrder cut = node.fencingOrNone().cut();
         if (cut == null || !answers(report, cut)) {
             refuse(turn, node, report);
         } else if (!report.confirmedOff()) {
@@ -104,7 +103,7 @@ final class PowerCuts {
     }
 
     static List<FenceLevel> usable(ClusterState state, NodeState node) {
-        return NodeFencing.of(node).usable(state.settings().levelsOf(node.name()));
+        return node.fencingOrNone().usable(state.settings().levelsOf(node.name()));
     }
 
     private static boolean answers(FenceReport report, CutOrder order) {
@@ -122,7 +121,7 @@ final class PowerCuts {
 
     /** A late proof fences nobody. It is still a reading of "off", and is held against the level if the node beats on. */
     private static void refuse(Turn turn, NodeState node, FenceReport report) {
-        PowerCut off = NodeFencing.of(node).off();
+        PowerCut off = node.fencingOrNone().off();
         if (off == null || off.orders().stream().noneMatch(order -> answers(report, order))) {
             PowerRules.refuse(
                     turn,

@@ -84,7 +84,7 @@ final class PowerOnRules {
 
     /** The person may be working on the machine. */
     static void confirmedOff(Turn turn, NodeState node, String who) {
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         if (fencing.off() != null && fencing.off().openOn() == null && fencing.test() == null) {
             leaveOff(turn, node, Reason.of("confirmed-off", "%s confirmed that it is off", who));
         }
@@ -203,7 +203,7 @@ final class PowerOnRules {
     }
 
     private static PowerOnOrder openOn(NodeState node) {
-        PowerCut off = NodeFencing.of(node).off();
+        PowerCut off = node.fencingOrNone().off();
         return off == null ? null : off.openOn();
     }
 

@@ -38,13 +38,13 @@ public final class FencingChangeRule {
 
     /** Other levels would leave it off, or switch on another outlet than the one that was cut. */
     private static boolean waitsForPower(NodeState node) {
-        PowerCut off = NodeFencing.of(node).off();
+        PowerCut off = node.fencingOrNone().off();
         return node.liveness() == Liveness.FENCED && off != null && off.leftOff() == null;
     }
 
     /** What is under way for the power of that node; null if nothing is. */
     public static Reason busy(NodeState node) {
-        NodeFencing fencing = NodeFencing.of(node);
+        NodeFencing fencing = node.fencingOrNone();
         if (fencing.test() != null) {
             return Reason.of(
                     "fence-test-under-way",

@@ -8,9 +8,9 @@ import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.LastWriter;
 import java.util.List;
 
 /** What people ask of a node of the cluster. */

@@ -7,7 +7,6 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
@@ -15,6 +14,7 @@ import dev.holdfast.core.state.ColdStart;
 import dev.holdfast.core.state.Frozen;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
 import java.time.Duration;
 
 /**

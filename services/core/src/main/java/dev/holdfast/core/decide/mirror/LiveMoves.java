@@ -3,7 +3,6 @@ package dev.holdfast.core.decide.mirror;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Processor;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
@@ -11,6 +10,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
 import java.util.Optional;
 
 /** Whether a running machine would migrate live, as far as the log shows. Source and target compare the rest when it begins. */

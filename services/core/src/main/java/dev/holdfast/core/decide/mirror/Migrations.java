@@ -1,5 +1,8 @@
 package dev.holdfast.core.decide.mirror;
 
+import dev.holdfast.core.copy.Migration;
+import dev.holdfast.core.copy.Migration.Stage;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.StartOrders;
@@ -10,15 +13,12 @@ import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Migration;
-import dev.holdfast.core.mirror.Migration.Stage;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
 import java.util.Comparator;
 import java.util.List;

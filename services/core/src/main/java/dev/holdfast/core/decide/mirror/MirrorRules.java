@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.mirror;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Affinity;
 import dev.holdfast.core.decide.placement.Candidates;
@@ -10,7 +11,6 @@ import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;

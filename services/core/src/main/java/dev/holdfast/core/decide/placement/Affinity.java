@@ -2,12 +2,12 @@ package dev.holdfast.core.decide.placement;
 
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.NodeReadiness;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

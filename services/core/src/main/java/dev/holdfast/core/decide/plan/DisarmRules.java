@@ -6,8 +6,8 @@ import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Rule;
-import dev.holdfast.core.fence.NodeFencing;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.health.PlanProgress;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
@@ -53,8 +53,8 @@ final class DisarmRules {
     private static Reason obstacle(ClusterState state) {
         List<String> busy = PlanRules.nodes(
                 state,
-                node -> NodeFencing.of(node).cut() != null
-                        || NodeFencing.of(node).test() != null
+                node -> node.fencingOrNone().cut() != null
+                        || node.fencingOrNone().test() != null
                         || state.plans().disarming() == null
                                 && node.mayRunWhatItNames()
                                 && (!node.isLive()
@@ -117,7 +117,7 @@ final class DisarmRules {
             return;
         }
         if (!state.settings().disarmed()) {
-            if (Disarming.awaited(state).isEmpty()
+            if (PlanProgress.awaited(state).isEmpty()
                     && PlanRules.hasPassed(state, disarming.until(), nextProbes(state))) {
                 finish(turn);
             }

@@ -5,7 +5,6 @@ import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.fold.PlanFold;
 import dev.holdfast.core.message.HostReport;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.plan.HostFacts;
 import dev.holdfast.core.plan.HostState;
@@ -16,6 +15,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -8,12 +8,12 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.IsoAction;
 import dev.holdfast.core.message.IsoReport;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.text.StoredText;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.health.PlanProgress;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.ClusterStop.Stage;
 import dev.holdfast.core.plan.UpsStatus;
@@ -211,7 +212,7 @@ final class StopRules {
         boolean isAllCopied = state.guests().values().stream()
                 .allMatch(guest -> lackingLastCopy(state, guest).isEmpty());
         if (isAllCopied || PlanRules.hasPassed(state, stop.since(), copyTimeout(state, stop))) {
-            advance(turn, stop, Stage.STOPPED, ClusterStop.outcome(state));
+            advance(turn, stop, Stage.STOPPED, PlanProgress.outcomeOfStop(state));
         }
     }
 

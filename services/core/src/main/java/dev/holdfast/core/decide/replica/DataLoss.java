@@ -1,10 +1,10 @@
 package dev.holdfast.core.decide.replica;
 
 import dev.holdfast.core.copy.PreviousCopy;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 
 /** What would be lost by promoting a snapshot: the owner's life after it, on the owner's own clock. */

@@ -1,12 +1,12 @@
 package dev.holdfast.core.decide.replica;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.VolumeEvent;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;

@@ -3,10 +3,10 @@ package dev.holdfast.core.decide.replica;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.GuestSpecChange;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Comparator;
 import java.util.Optional;
 

@@ -10,15 +10,15 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Outage;
+import dev.holdfast.core.text.StoredText;
+import dev.holdfast.core.volume.LastWriter;
 import java.time.Duration;
 
 /** What recovery reported. Reports about a runner that is none any more change nothing. */

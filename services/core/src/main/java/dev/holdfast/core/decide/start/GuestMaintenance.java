@@ -7,11 +7,11 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.OperatorCommand;
-import dev.holdfast.core.message.StoredText;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Supervision;
+import dev.holdfast.core.text.StoredText;
 import java.time.Duration;
 
 /** While a person works on a guest, its probe only reports. All else goes on, the failover from a lost node too. */

@@ -15,16 +15,16 @@ import dev.holdfast.core.decide.placement.Waits;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Discharged;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.LastWriter;
-import dev.holdfast.core.state.Move;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.holdfast.core.decide.storage;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;

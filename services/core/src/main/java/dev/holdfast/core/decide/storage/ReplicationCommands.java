@@ -1,11 +1,11 @@
 package dev.holdfast.core.decide.storage;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand.DropDivergent;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.verify;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.balance.Corrections;
 import dev.holdfast.core.decide.placement.Affinity;
@@ -8,14 +9,13 @@ import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.event.ScrubEvent;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.message.StoredText;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.state.Move;
+import dev.holdfast.core.text.StoredText;
 import dev.holdfast.core.volume.CopyCheck;
 
 /** Records what scrubs find, and brings a good copy to damage that a node cannot heal by itself. It never stops a guest. */

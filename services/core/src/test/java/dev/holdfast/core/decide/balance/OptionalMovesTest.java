@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.MirroredCluster;
 import dev.holdfast.core.decide.NodeReports;
@@ -11,7 +12,6 @@ import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport;
-import dev.holdfast.core.mirror.Migration;
 import dev.holdfast.core.node.Runner;
 import java.time.Duration;
 import java.util.List;

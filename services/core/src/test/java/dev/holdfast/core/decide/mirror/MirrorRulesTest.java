@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.ClusterEvent;
@@ -17,7 +18,6 @@ import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.node.Processor;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;

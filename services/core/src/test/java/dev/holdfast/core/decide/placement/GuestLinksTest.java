@@ -12,7 +12,7 @@ import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.MachineHost;
-import dev.holdfast.core.state.Move;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package dev.holdfast.core.decide.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.copy.CopyRule;
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.MirroredCluster;
 import dev.holdfast.core.event.GuestEvent;
@@ -10,7 +10,7 @@ import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.safety.CopyRule;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 import org.junit.jupiter.api.Test;
 
 /** R11: which replica is the freshest is judged by all that was ever reported. */

@@ -12,8 +12,8 @@ import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.OperatorCommand.RequestStart;
 import dev.holdfast.core.message.OperatorCommand.RequestStop;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.Move;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.message.OperatorCommand.ClearGuest;
 import dev.holdfast.core.message.OperatorCommand.RequestStart;
+import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.Move;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

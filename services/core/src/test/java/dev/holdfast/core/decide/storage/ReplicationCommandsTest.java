@@ -11,10 +11,10 @@ import dev.holdfast.core.message.OperatorCommand.RequestReplication;
 import dev.holdfast.core.message.OperatorCommand.RequestStop;
 import dev.holdfast.core.message.OperatorCommand.ResumeReplication;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.Replication;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.AlertedCluster;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
@@ -16,7 +17,6 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.mirror.Mirror;
 import dev.holdfast.core.volume.CopyCheck;
 import java.time.Duration;
 import java.time.Instant;

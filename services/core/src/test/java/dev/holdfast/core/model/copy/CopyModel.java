@@ -1,6 +1,5 @@
 package dev.holdfast.core.model.copy;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.MirroredCluster;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
@@ -10,13 +9,14 @@ import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.Message;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.model.Model;
 import dev.holdfast.core.model.copy.Node.Copy;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.Attempts;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.holdfast.core.model.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.copy.CopyRule;
 import dev.holdfast.core.decide.MirroredCluster;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.model.Checker;
 import dev.holdfast.core.model.Outcome;
+import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import java.util.function.BiPredicate;

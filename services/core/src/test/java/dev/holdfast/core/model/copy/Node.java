@@ -2,7 +2,7 @@ package dev.holdfast.core.model.copy;
 
 import dev.holdfast.core.builder.Buildable;
 import dev.holdfast.core.builder.RecordBuilder;
-import dev.holdfast.core.message.Snapshot;
+import dev.holdfast.core.volume.Snapshot;
 
 /**
  * One node and its disk. The model follows one write, which the first run had acknowledged after its last snapshot.

@@ -2,9 +2,9 @@ package dev.holdfast.core.model.order;
 
 import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.fence.CutPurpose;
-import dev.holdfast.core.fence.CutRule;
 import dev.holdfast.core.model.Model;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CutRule;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.holdfast.core.model.silence;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
 import dev.holdfast.core.event.ClusterEvent;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.Base;

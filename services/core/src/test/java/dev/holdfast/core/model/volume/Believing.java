@@ -1,7 +1,6 @@
 package dev.holdfast.core.model.volume;
 
 import dev.holdfast.core.decide.stage.DecisionMaker;
-import dev.holdfast.core.event.Position;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RestartPolicy;
@@ -10,11 +9,12 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
+import dev.holdfast.core.message.Position;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.holdfast.core.model.volume;
 
+import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.volume.ReplicaFloor;
-import dev.holdfast.core.volume.VolumeRule;
 
 /** The rules as the product's own code has them where it is pure; a mistake overrides one. */
 class Rules {

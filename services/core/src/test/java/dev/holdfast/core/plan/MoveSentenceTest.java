@@ -1,4 +1,4 @@
-package dev.holdfast.core.state;
+package dev.holdfast.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

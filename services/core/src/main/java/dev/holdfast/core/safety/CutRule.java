@@ -1,7 +1,8 @@
-package dev.holdfast.core.fence;
+package dev.holdfast.core.safety;
 
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOrder;
+import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.holdfast.core.state;
+package dev.holdfast.core.plan;
 
 import dev.holdfast.core.reason.Reason;
 import java.util.Locale;

@@ -1,8 +1,9 @@
-package dev.holdfast.core.volume;
+package dev.holdfast.core.safety;
 
 import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.volume.ReplicaFloor;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Optional;
 
 /** The target's side of rule R11: what must hold before a volume changes hands. Each answer is why not, or nothing. */

@@ -1,4 +1,4 @@
-package dev.holdfast.core.message;
+package dev.holdfast.core.text;
 
 import java.util.regex.Pattern;
 

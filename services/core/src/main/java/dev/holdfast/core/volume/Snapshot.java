@@ -1,4 +1,4 @@
-package dev.holdfast.core.message;
+package dev.holdfast.core.volume;
 
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;

@@ -1,8 +1,8 @@
-package dev.holdfast.core.mirror;
+package dev.holdfast.core.copy;
 
-import dev.holdfast.core.message.Snapshot;
 import dev.holdfast.core.reason.Reason;
-import dev.holdfast.core.state.LastWriter;
+import dev.holdfast.core.volume.LastWriter;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Comparator;
 
 /**

@@ -1,4 +1,4 @@
-package dev.holdfast.core.message;
+package dev.holdfast.core.text;
 
 import dev.holdfast.core.guest.Passwords;
 import java.time.Duration;

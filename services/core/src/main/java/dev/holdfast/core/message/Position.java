@@ -1,4 +1,4 @@
-package dev.holdfast.core.event;
+package dev.holdfast.core.message;
 
 /** Where a record stands on the log: every topic has one partition. */
 public record Position(String topic, long offset) {

@@ -1,12 +1,13 @@
-package dev.holdfast.core.fence;
+package dev.holdfast.core.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.FenceEvent.PowerOnNode;
-import dev.holdfast.core.fence.CutRule.Facts;
-import dev.holdfast.core.fence.CutRule.Verdict;
+import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.safety.CutRule.Facts;
+import dev.holdfast.core.safety.CutRule.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

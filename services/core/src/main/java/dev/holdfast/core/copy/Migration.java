@@ -1,4 +1,4 @@
-package dev.holdfast.core.mirror;
+package dev.holdfast.core.copy;
 
 import dev.holdfast.core.node.Runner;
 

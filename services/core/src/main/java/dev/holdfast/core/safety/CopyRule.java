@@ -1,9 +1,10 @@
-package dev.holdfast.core.copy;
+package dev.holdfast.core.safety;
 
-import dev.holdfast.core.message.Snapshot;
-import dev.holdfast.core.mirror.Mirror;
+import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Ancestor;
+import dev.holdfast.core.volume.Snapshot;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;

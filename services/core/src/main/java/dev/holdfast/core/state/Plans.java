@@ -1,9 +1,14 @@
-package dev.holdfast.core.plan;
+package dev.holdfast.core.state;
 
 import dev.holdfast.core.builder.Buildable;
+import dev.holdfast.core.plan.Balancing;
+import dev.holdfast.core.plan.ClusterStop;
+import dev.holdfast.core.plan.Disarming;
+import dev.holdfast.core.plan.HostState;
+import dev.holdfast.core.plan.RollingReboot;
+import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.sorted.Sorted;
-import dev.holdfast.core.state.NodeState;
 import java.util.Map;
 import java.util.Optional;
 
