@@ -28,6 +28,8 @@ public enum DepartureAction {
     SAY_RUN,
     /** Close the channel, and give up the turn. */
     HANG_UP,
+    /** With the reason of {@link DepartureState.Refusing}. */
+    REPORT_IMPOSSIBLE,
     /** As the state says. */
     REPORT_FAILURE,
     /** Try until it runs, or the run is over. */

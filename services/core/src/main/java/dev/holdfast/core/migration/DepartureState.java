@@ -34,6 +34,12 @@ public sealed interface DepartureState {
     record Comparing(long generation) implements DepartureState {}
 
     /**
+     * It has reported that the target differs, and keeps the channel open until the log shows that. A target that ended sooner
+     * would make this a failed migration, after which a drain waits for a person.
+     */
+    record Refusing(String reason, Duration since) implements DepartureState {}
+
+    /**
      * The memory is on its way.
      *
      * @param movedAt when the bytes that were sent last grew

@@ -9,6 +9,7 @@ import static dev.holdfast.core.migration.DepartureAction.HANG_UP;
 import static dev.holdfast.core.migration.DepartureAction.MEASURE;
 import static dev.holdfast.core.migration.DepartureAction.PREPARE_TARGET;
 import static dev.holdfast.core.migration.DepartureAction.REPORT_FAILURE;
+import static dev.holdfast.core.migration.DepartureAction.REPORT_IMPOSSIBLE;
 import static dev.holdfast.core.migration.DepartureAction.REPORT_PREPARED;
 import static dev.holdfast.core.migration.DepartureAction.RESUME_MACHINE;
 import static dev.holdfast.core.migration.DepartureAction.RESUME_SNAPSHOTS;
@@ -30,6 +31,7 @@ import dev.holdfast.core.migration.DepartureState.Paused;
 import dev.holdfast.core.migration.DepartureState.Preparing;
 import dev.holdfast.core.migration.DepartureState.Queued;
 import dev.holdfast.core.migration.DepartureState.Quitting;
+import dev.holdfast.core.migration.DepartureState.Refusing;
 import dev.holdfast.core.migration.DepartureState.Replicating;
 import dev.holdfast.core.migration.DepartureState.Sending;
 import dev.holdfast.core.migration.DepartureState.Snapshotting;
@@ -59,12 +61,14 @@ import java.util.Optional;
  * Paused        done                                      HandingOver   hand over
  * HandingOver   done                                      Quitting      follow the target (L4), end the machine
  * all these     anything fails                            Stays         hang up, report, resume
+ * Comparing     the target differs                        Refusing      report "impossible", resume
+ * Refusing      the log has ended it, or after 1 min      Stays         hang up
  * Quitting      done                                      Left          say RUN (L2), hang up
  *               it fails                                  Left          hang up
  * </pre>
  *
  * <p>It fails too if the log or the mirror gives it up, the mirror ends or is not recorded, or the memory does not get across.
- * Rule L2 holds because no way leads from Stays to RUN, and none from Quitting to a report. If RUN is lost, the run's mirror
+ * Rule L2 holds because no way leads from Refusing or Stays to RUN, and none from Quitting to a report. If RUN is lost, the run's mirror
  * repeats it.
  */
 public final class DepartureSteps {
@@ -105,6 +109,12 @@ public final class DepartureSteps {
             when task.failure() == null ->
                 task.isDone() ? step(new Quitting(), FOLLOW_TARGET, END_MACHINE) : step(state);
             case HandingOver _ -> stays(state, facts, failure);
+            case Comparing _
+            when task.isImpossible() -> step(new Refusing(task.failure(), now), REPORT_IMPOSSIBLE, RESUME_SNAPSHOTS);
+            case Refusing refusing ->
+                failure == null && now.minus(refusing.since()).compareTo(RECORDED_WITHIN) <= 0
+                        ? step(state)
+                        : step(new Stays(Outcome.IMPOSSIBLE, refusing.reason()), HANG_UP);
             case DepartureState _ when failure != null -> stays(state, facts, failure);
             case Ordered _ -> step(new Checking(), CHECK_MACHINE);
             case Queued _ -> task.isDone() ? step(new Linking()) : step(state, TAKE_TURN);

@@ -7,6 +7,7 @@ import static dev.holdfast.core.migration.DepartureAction.HANG_UP;
 import static dev.holdfast.core.migration.DepartureAction.MEASURE;
 import static dev.holdfast.core.migration.DepartureAction.PREPARE_TARGET;
 import static dev.holdfast.core.migration.DepartureAction.REPORT_FAILURE;
+import static dev.holdfast.core.migration.DepartureAction.REPORT_IMPOSSIBLE;
 import static dev.holdfast.core.migration.DepartureAction.REPORT_PREPARED;
 import static dev.holdfast.core.migration.DepartureAction.RESUME_MACHINE;
 import static dev.holdfast.core.migration.DepartureAction.RESUME_SNAPSHOTS;
@@ -133,11 +134,30 @@ class MigrationStepsTest {
     }
 
     @Test
-    void aTargetThatDiffersMakesItImpossible() {
+    void aTargetThatDiffersIsKeptWaitingUntilTheLogHasEndedTheMigration() {
+        departUntil(DepartureState.Comparing.class);
+        owner.prepare(target);
+
+        assertThat(depart(TaskResult.impossible("another processor")))
+                .containsExactly(REPORT_IMPOSSIBLE, RESUME_SNAPSHOTS);
+        assertThat(depart(TaskResult.DONE)).isEmpty();
+        owner.cluster.report(new ReplicaReport.MigrationReport(
+                "db", "a", owner.duty.run().incarnation(), target.epoch(), Outcome.IMPOSSIBLE, "another processor"));
+
+        assertThat(depart(TaskResult.DONE)).containsExactly(HANG_UP);
+        assertThat(source).isEqualTo(new DepartureState.Stays(Outcome.IMPOSSIBLE, "another processor"));
+    }
+
+    @Test
+    void aTargetThatDiffersWaitsForTheLogAMinuteAtMost() {
         departUntil(DepartureState.Comparing.class);
         depart(TaskResult.impossible("another processor"));
+        owner.pass(60);
+        assertThat(depart(TaskResult.DONE)).isEmpty();
 
-        assertThat(source).isEqualTo(new DepartureState.Stays(Outcome.IMPOSSIBLE, "another processor"));
+        owner.pass(1);
+
+        assertThat(depart(TaskResult.DONE)).containsExactly(HANG_UP);
     }
 
     @Test

@@ -190,7 +190,11 @@ final class Departure {
                 channel.awaitEnd();
             }
             case HANG_UP -> hangUp();
-            case REPORT_FAILURE -> report((DepartureState.Stays) state);
+            case REPORT_IMPOSSIBLE -> report(Outcome.IMPOSSIBLE, ((DepartureState.Refusing) state).reason());
+            case REPORT_FAILURE -> {
+                DepartureState.Stays stays = (DepartureState.Stays) state;
+                report(stays.outcome(), stays.reason());
+            }
             case RESUME_MACHINE -> resume();
             case RESUME_SNAPSHOTS -> snapshots.resume();
         }
@@ -312,9 +316,9 @@ final class Departure {
         }
     }
 
-    private void report(DepartureState.Stays stays) {
-        LOG.info("the live migration of {} failed: {}", guest.name(), stays.reason());
-        node.report(machine.start(), target().epoch(), stays.outcome(), stays.reason());
+    private void report(Outcome outcome, String reason) {
+        LOG.info("the live migration of {} failed: {}", guest.name(), reason);
+        node.report(machine.start(), target().epoch(), outcome, reason);
     }
 
     /** Only the log says that the run is over: a guard may be silent for a moment. */

@@ -113,6 +113,8 @@ final class Handover {
             case END_MACHINE -> require(run.end(), () -> run.life.world.rule("L2_HANDED_OVER"));
             case SAY_RUN -> channel.say(Word.RUN);
             case HANG_UP -> channel.say(Word.CLOSED);
+            case REPORT_IMPOSSIBLE ->
+                run.report(target.epoch(), Outcome.IMPOSSIBLE, ((DepartureState.Refusing) state).reason());
             case REPORT_FAILURE ->
                 run.report(
                         target.epoch(),
