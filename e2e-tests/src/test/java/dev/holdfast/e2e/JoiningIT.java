@@ -127,8 +127,14 @@ class JoiningIT {
         assertThat(lab.run("c", "holdfast status")).containsPattern("c +live, only votes");
 
         lab.run("c", "systemctl disable --now holdfast@c && mv -T /var/lib/holdfast /var/lib/holdfast.old");
+        lab.run("a", "until holdfast status | grep '^c  *stopped'; do sleep 2; done");
+        LabProcess invite = lab.start("a", "holdfast invite");
+        String replace = invite.awaitOutput(LabMachines.JOIN) + " --replace c --with-guests";
+        assertThat(lab.start("c", replace).await(1)).contains("c is stopped", "fence confirm c");
         lab.run("a", "until holdfast fence confirm c; do sleep 2; done");
-        lab.pair("a", "holdfast invite", "--replace c --with-guests", "c");
+        // The refusal has not spent the code.
+        lab.run("c", replace);
+        invite.await(0);
         guest.replicate("a");
         assertThat(lab.run("c", "ls /var/lib/holdfast/c/volumes")).contains("web");
         lab.run("b", "holdfast replay");

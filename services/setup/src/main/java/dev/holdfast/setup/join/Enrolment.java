@@ -134,10 +134,12 @@ public final class Enrolment {
 
     private Member replacement(Greeting greeting, Machine machine) {
         String node = ClusterFile.requireNode(config, greeting.node());
-        if (state().node(node).mayRunWhatItNames()) {
+        ClusterState state = state();
+        if (state.node(node).mayRunWhatItNames()) {
             throw Failure.failed("--replace " + node + ": that node is not fenced. If its machine is lost, wait until './holdfast status' "
                     + "shows that");
         }
+        NodeReplacement.requirePossible(state, config, node);
         String address = config.addressOf(node);
         if (!LocalNetwork.resolve(address).equals(LocalNetwork.resolve(greeting.address()))) {
             throw Failure.failed("--replace %s: that node has the address %s, and this machine has %s. Give it %2$s in /etc/network/interfaces"

@@ -3,6 +3,7 @@ package dev.holdfast.setup.node;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.core.decide.membership.GuestlessRule;
+import dev.holdfast.core.decide.membership.NodeCommands;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.OperatorCommand.ReplaceNode;
 import dev.holdfast.core.message.RulesVersion;
@@ -81,6 +82,18 @@ public record NodeReplacement(Path data, ClusterConfig config, String node, Gues
         return wish.isGuestless(state.settings(), node)
                 ? guestless(state, new GuestlessVoter(node, mayLead))
                 : GuestlessVoter.with(state.settings().guestless(), node, Optional.empty());
+    }
+
+    /** @throws Failure if the node cannot be replaced now; asked before a code is spent or the old machine is shut out */
+    public static void requirePossible(ClusterState state, ClusterConfig config, String node) {
+        String machine = MachineIdentity.fresh().machineId().toString();
+        Reason refusal = NodeCommands.refusalToReplace(state, state.node(node), machine);
+        if (refusal != null) {
+            throw Failure.failed("--replace " + node + ": " + refusal.text());
+        }
+        if (config.secure()) {
+            PlannedWork.requireArmed(state);
+        }
     }
 
     /**

@@ -109,7 +109,8 @@ public final class NodeCommands {
                 boot));
     }
 
-    private static Reason refusalToReplace(ClusterState state, NodeState node, String machine) {
+    /** Why that machine cannot take the node's place; null if it can. */
+    public static Reason refusalToReplace(ClusterState state, NodeState node, String machine) {
         if (node.liveness() == Liveness.ABSENT) {
             return Reason.of(
                     "nothing-to-replace",
