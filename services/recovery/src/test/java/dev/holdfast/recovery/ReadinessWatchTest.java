@@ -25,6 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a node reports what it lacks. */
@@ -132,6 +133,16 @@ class ReadinessWatchTest {
                 .extracting(ReadinessReport::memoryBytes)
                 .containsExactly(5 * GIB, 5 * GIB - 128 * MIB, 5 * GIB + 256 * MIB);
         assertThat(guardAsked).isOne();
+    }
+
+    @Test
+    @Timeout(60)
+    void aCommandThatAsksForAReportDoesNotWaitForATurnThatHangs() {
+        synchronized (watch) {
+            watch.reportNow();
+
+            assertThat(filed).isEmpty();
+        }
     }
 
     private void after(int seconds) throws InterruptedException {

@@ -57,9 +57,14 @@ final class CopiedTarget {
     }
 
     Copying.Result copy(CopyPlace place, Instant now, String... acceptLoss) throws IOException, InterruptedException {
+        return copy(place, now, Progress.NONE, acceptLoss);
+    }
+
+    Copying.Result copy(CopyPlace place, Instant now, Progress progress, String... acceptLoss)
+            throws IOException, InterruptedException {
         Copying.Settings settings =
                 new Copying.Settings(vault.folder(), TestTarget.PASSWORD, place, state(), Set.of(acceptLoss));
-        return new Copying(settings, now, Progress.NONE, warnings::add).run();
+        return new Copying(settings, now, progress, warnings::add).run();
     }
 
     Path state() {

@@ -7,11 +7,15 @@ import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.core.backup.OffsiteCopy;
 import dev.holdfast.host.file.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +92,33 @@ class FolderCopyTest {
         assertThat(target.fetched(place, Instant.MAX))
                 .containsAllEntriesOf(first)
                 .containsKey("web/snapshots/" + newer);
+    }
+
+    @Test
+    void aCheckThatFailsOnlyOnceIsNoTrouble() throws Exception {
+        Path key = target.first("db/keys/");
+        byte[] sound = Files.readAllBytes(key);
+        AtomicInteger checks = new AtomicInteger();
+        Progress spoilsTheFirstCheck = (step, _, _) -> {
+            if (step.equals("checking db")) {
+                overwrite(key, checks.incrementAndGet() == 1 ? new byte[sound.length] : sound);
+            }
+        };
+
+        assertThat(target.copy(place, day(1), spoilsTheFirstCheck).troubles()).isEmpty();
+
+        assertThat(checks).hasValue(2);
+        assertThat(target.fetched(place, Instant.MAX)).isEqualTo(first);
+    }
+
+    private static void overwrite(Path file, byte[] content) {
+        try {
+            FileTime arrived = Files.getLastModifiedTime(file);
+            Files.delete(file);
+            Files.setLastModifiedTime(Files.write(file, content), arrived);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     @Test

@@ -122,6 +122,14 @@ class RestoreAsNewGuestTest {
     }
 
     @Test
+    void aMachineOnABridgeWithAnotherProbeNeedsAnAddressEvenIfTheOriginalHasNone() {
+        GuestSpec original = machine("{bridge: br0}", "address: 10.77.0.50").with(GuestSpec::address, null);
+
+        assertThatThrownBy(() -> new CopySpec(original, MACHINES, List.of()).named("old", null))
+                .hasMessageContaining("--address IP");
+    }
+
+    @Test
     void aMachineThatIsAskedThroughItsAgentNeedsNoAddress() {
         GuestSpec addressed = machine("{bridge: br0}", "address: 10.77.0.50");
         GuestSpec original = addressed.toBuilder()
