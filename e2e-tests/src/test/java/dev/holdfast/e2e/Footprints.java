@@ -3,7 +3,6 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.setup.local.LocalCluster;
-import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.setup.local.NodeProcess.Role;
 import java.io.IOException;
@@ -16,14 +15,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the supervisor, the guard and the services of each node hold, over time. */
+/** What the supervisors, the guards and the services hold over time. Guests and roles move, so the nodes are added up. */
 final class Footprints {
 
     /** The share and the amount by which each may differ between two quarters. A heap is not filled evenly. */
     private enum Resource {
         MEMORY_KIB(0.10, 16 * 1024),
-        THREADS(0.05, 3),
-        OPEN_FILES(0.05, 8);
+        THREADS(0.02, 3),
+        OPEN_FILES(0.02, 8);
 
         private final double share;
         private final long amount;
@@ -34,34 +33,33 @@ final class Footprints {
         }
     }
 
-    private record Series(NodeProcess process, Resource resource) {}
+    private record Series(Role role, Resource resource) {}
 
     private static final int QUARTERS = 4;
 
+    private final List<NodeProcess> processes = new ArrayList<>();
     private final Map<Series, List<Long>> samples = new LinkedHashMap<>();
 
     Footprints(LocalCluster cluster) {
-        for (LocalNode node : cluster.nodes()) {
-            for (Role role : List.of(Role.SUPERVISOR, Role.GUARD, Role.NODE)) {
-                for (Resource resource : Resource.values()) {
-                    samples.put(new Series(node.process(role), resource), new ArrayList<>());
-                }
-            }
+        for (Role role : List.of(Role.SUPERVISOR, Role.GUARD, Role.NODE)) {
+            cluster.nodes().forEach(node -> processes.add(node.process(role)));
         }
     }
 
     /** Returns the sum of each resource. Fails if one of the processes has ended, because a new one would hide a leak. */
     Map<?, Long> sample() throws IOException {
+        Map<Series, Long> now = new LinkedHashMap<>();
         Map<Resource, Long> sums = new TreeMap<>();
-        for (Map.Entry<Series, List<Long>> each : samples.entrySet()) {
-            Series series = each.getKey();
-            assertThat(series.process().identity().isAlive())
-                    .as("%s lives", series.process())
-                    .isTrue();
-            long value = read(series);
-            each.getValue().add(value);
-            sums.merge(series.resource(), value, Long::sum);
+        for (NodeProcess process : processes) {
+            assertThat(process.identity().isAlive()).as("%s lives", process).isTrue();
+            for (Resource resource : Resource.values()) {
+                long value = read(process.pid(), resource);
+                now.merge(new Series(process.role(), resource), value, Long::sum);
+                sums.merge(resource, value, Long::sum);
+            }
         }
+        now.forEach((series, value) ->
+                samples.computeIfAbsent(series, _ -> new ArrayList<>()).add(value));
         return sums;
     }
 
@@ -73,7 +71,7 @@ final class Footprints {
             long early = median(values, 1);
             long late = median(values, QUARTERS - 1);
             Resource resource = series.resource();
-            String line = "%s: %s %d, then %d".formatted(series.process(), resource, early, late);
+            String line = "soak: %s: %s %d, then %d".formatted(series.role(), resource, early, late);
             System.out.println(line);
             if (late > early * (1 + resource.share) + resource.amount) {
                 grown.add(line);
@@ -90,9 +88,9 @@ final class Footprints {
         return sorted.get(sorted.size() / 2);
     }
 
-    private static long read(Series series) throws IOException {
-        Path process = Path.of("/proc", String.valueOf(series.process().pid()));
-        return switch (series.resource()) {
+    private static long read(long pid, Resource resource) throws IOException {
+        Path process = Path.of("/proc", String.valueOf(pid));
+        return switch (resource) {
             // Without mapped files, which the kernel may drop at any time.
             case MEMORY_KIB -> status(process, "RssAnon:") + status(process, "VmSwap:");
             case THREADS -> status(process, "Threads:");

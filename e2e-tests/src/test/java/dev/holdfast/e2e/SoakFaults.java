@@ -1,5 +1,7 @@
 package dev.holdfast.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.e2e.RandomFaults.Fault;
@@ -21,6 +23,7 @@ final class SoakFaults {
     private static final Duration LASTS = Timing.FAST.silenceUntilFenced().multipliedBy(2);
 
     private static final Duration SHORT_STALL = Duration.ofSeconds(1);
+    private static final Duration LONGEST_MOVE = Duration.ofMinutes(5);
 
     private final MachineUnderLoad machine;
     private final SoakGuests guests;
@@ -61,11 +64,19 @@ final class SoakFaults {
         kinds.put("POWER_CUT_OF_TWO", lasting(node -> machine.power().cut(node, other(node))));
         kinds.put("POWER_CUT_OF_ALL", _ -> machine.power().cut(outages.nodes().toArray(String[]::new)));
         kinds.put("GUARD_KILLED", lasting(node -> kill(node, NodeProcess.Role.GUARD)));
-        kinds.put("GUESTS_KILLED", lasting(node -> kill(node, NodeProcess.Role.GUEST)));
+        kinds.put("GUESTS_KILLED", lasting(_ -> kill(nodeWithGuests(), NodeProcess.Role.GUEST)));
         kinds.put("SERVICES_RELOADED", new Restarts(cluster)::reload);
         kinds.put("NODE_STOPPED", lasting(node -> cluster.processes().stopNode(node, MachineUnderLoad.PATIENCE)));
         kinds.put("DISK_HANGS", _ -> machine.power().hangDisk(nodeWithoutGuests(), LASTS));
         return kinds;
+    }
+
+    /**
+     * For how long a node may serve clients after the last that was heard of it. One that is cut off does so until its lease has run
+     * out (docs/protocol.md, "Stated loss"). Otherwise only a heartbeat may be lost on its way.
+     */
+    static Duration unheard(String fault) {
+        return List.of("NODE_CUT_OFF", "MIX").contains(fault) ? Timing.FAST.leaseAndWd() : Timing.FAST.beat();
     }
 
     /** A node that has something to lose. */
@@ -96,13 +107,20 @@ final class SoakFaults {
     }
 
     private void move(GuestState guest) {
-        cluster.holdfast(0, "guest", "switchover", guest.name(), "--wait");
+        assertTimeoutPreemptively(
+                LONGEST_MOVE, () -> cluster.holdfast(0, "guest", "switchover", guest.name(), "--wait"));
     }
 
     private void kill(String node, NodeProcess.Role role) {
         cluster.processes().node(node).processes().stream()
                 .filter(process -> process.role() == role)
                 .forEach(process -> process.identity().kill());
+    }
+
+    private String nodeWithGuests() {
+        return RandomFaults.pick(List.of(guests.mirrored(), guests.plain()), random)
+                .lastWriter()
+                .node();
     }
 
     /** These nodes share a kernel, so a guest that is killed while it waits for its disk would keep its address from the next one. */

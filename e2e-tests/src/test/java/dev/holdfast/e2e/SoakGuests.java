@@ -6,11 +6,14 @@ import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
 import dev.holdfast.backup.TestTarget;
+import dev.holdfast.core.backup.Proof;
+import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.health.GuestFindings;
-import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.lab.guest.DemoGuest;
@@ -22,6 +25,7 @@ import dev.holdfast.lab.load.LoadSettings;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.read.TopicTail;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +46,11 @@ final class SoakGuests implements AutoCloseable {
     private static final int ROWS_PER_SECOND = 5;
     /** A refused insert uses up a number, too. */
     private static final int MOST_ROWS = 10_000_000;
+
+    private static final ProbeTiming SHARES_TWO_CORES = ProbeTiming.builder()
+            .set(ProbeTiming::timeout, Duration.ofSeconds(5))
+            .set(ProbeTiming::failuresBeforeDown, 5)
+            .build();
 
     private static final DemoGuest PLAIN = new ShopDatabase();
 
@@ -69,7 +78,10 @@ final class SoakGuests implements AutoCloseable {
         GuestSpec vm = machine.guest().spec();
         // No proofs: its witness would take their QEMU for a second run.
         operator.declare(vm.with(GuestSpec::backup, backups(null))).orFailed();
-        operator.declare(PLAIN.spec(address, cluster.machines().evidence(), SNAPSHOTS)
+        GuestSpec database = PLAIN.spec(address, cluster.machines().evidence(), SNAPSHOTS);
+        operator.declare(database.with(
+                                GuestSpec::probe,
+                                ((ProbeSpec.Sql) database.probe()).with(ProbeSpec.Sql::timing, SHARES_TWO_CORES))
                         .with(GuestSpec::restart, vm.restart())
                         .with(GuestSpec::backup, backups(PROOFS)))
                 .orFailed();
@@ -95,7 +107,8 @@ final class SoakGuests implements AutoCloseable {
     }
 
     GuestState mirrored() {
-        return await(machine.name(), "is known", _ -> true);
+        return await(
+                machine.name(), "has a mirror", guest -> guest.completeMirror().isPresent());
     }
 
     GuestState plain() {
@@ -104,6 +117,7 @@ final class SoakGuests implements AutoCloseable {
 
     /** Waits until all nodes are back, and both guests have all their copies and take rows. */
     void awaitProtected() {
+        await(machine.name(), "answers", GuestFindings::answers);
         machine.awaitProtected();
         await(PLAIN.name(), "answers, and has two replicas", SoakGuests::isReplicated);
         new Outages(cluster).awaitPromises();
@@ -127,8 +141,10 @@ final class SoakGuests implements AutoCloseable {
     /**
      * Reads all rows since the start, and returns their figures. Nobody accepts a loss here, so the mirrored guest must have them all.
      * The other may lack only those that a receipt since that time gives up.
+     *
+     * @param unheard for how long the fault lets a node serve clients while nobody hears it; a receipt cannot count that time
      */
-    String requireRows(Instant since) throws Exception {
+    String requireRows(Instant since, Duration unheard) throws Exception {
         LoadReport ofMirrored = mirrored.check(PATIENCE);
         LoadReport ofPlain = plain.check(PATIENCE);
         assertThat(ofMirrored.rowsCorrupt() + ofPlain.rowsCorrupt())
@@ -138,7 +154,7 @@ final class SoakGuests implements AutoCloseable {
         BitSet lost = (BitSet) ofPlain.lost().clone();
         lost.andNot(explained);
         if (!lost.isEmpty()) {
-            requireStated(lost, since);
+            requireStated(lost, since, unheard);
             explained.or(lost);
         }
         return "mirrored %d rows, none lost; plain %d rows, %d lost now, %d in all"
@@ -149,7 +165,7 @@ final class SoakGuests implements AutoCloseable {
                         ofPlain.rowsLost());
     }
 
-    private void requireStated(BitSet lost, Instant since) {
+    private void requireStated(BitSet lost, Instant since, Duration unheard) {
         List<Receipt.Loss> stated = receipts().stream()
                 .filter(receipt -> receipt.guest().equals(PLAIN.name())
                         && receipt.recovered().at().isAfter(since))
@@ -159,18 +175,17 @@ final class SoakGuests implements AutoCloseable {
         long toNodeClock = NativeCalls.clockNanos(NativeCalls.CLOCK_MONOTONIC_RAW) - System.nanoTime();
         assertThat(Arrays.stream(plain.acknowledgedAt(lost))
                         .mapToObj(at -> Duration.ofNanos(at + toNodeClock))
-                        .filter(at -> stated.stream().noneMatch(loss -> covers(loss, at))))
+                        .filter(at -> stated.stream().noneMatch(loss -> covers(loss, unheard, at))))
                 .as("when lost rows were acknowledged that no receipt gives up: %s", stated)
                 .isEmpty();
         stated.forEach(loss -> System.out.println("the receipt states a loss of " + loss.window()));
     }
 
-    /** The window ends where the outage begins. A node that is cut off serves this client until its lease has run out. */
-    private static boolean covers(Receipt.Loss loss, Duration acknowledgedAt) {
+    private static boolean covers(Receipt.Loss loss, Duration unheard, Duration acknowledgedAt) {
         Duration afterSnapshot = acknowledgedAt.minus(loss.snapshot().takenAt());
         return !afterSnapshot.isNegative()
                 && (loss.window() == null
-                        || afterSnapshot.compareTo(loss.window().plus(Timing.FAST.leaseAndWd())) <= 0);
+                        || afterSnapshot.compareTo(loss.window().plus(unheard)) <= 0);
     }
 
     private List<Receipt> receipts() {
@@ -180,17 +195,36 @@ final class SoakGuests implements AutoCloseable {
         }
     }
 
-    /** Both guests get one more backup, and a backup of the database has passed its proof. */
+    /** Both guests get one more backup, and the database's passes its proof. No proof has failed. */
     void requireBackups() {
-        for (GuestState before : List.of(mirrored(), plain())) {
-            await(
-                    before.name(),
-                    "has a new backup",
-                    now -> !now.backupsOrNone()
-                            .newest()
-                            .equals(before.backupsOrNone().newest()));
+        for (String guest : List.of(machine.name(), PLAIN.name())) {
+            cluster.holdfast(0, "backup", "now", guest, "--wait", "10m");
         }
-        await(PLAIN.name(), "has a proven backup", now -> now.backupsOrNone().proven() != null);
+        cluster.holdfast(0, "backup", "prove", PLAIN.name(), "--wait", "10m");
+        assertThat(cluster.events(BackupEvent.ProofFiled.class))
+                .noneMatch(filed -> filed.proof().verdict() == Proof.Verdict.FAILED);
+    }
+
+    /** Each fault is repaired before the checks, so they would pass even if no guest had ever failed over. */
+    void requireFailovers() {
+        assertThat(receipts().stream()
+                        .filter(receipt -> receipt.kind() == Receipt.Kind.FAILOVER
+                                && receipt.from() != null
+                                && !receipt.from().node().equals(receipt.to().node()))
+                        .map(Receipt::guest))
+                .as("guests that have failed over")
+                .contains(machine.name(), PLAIN.name());
+    }
+
+    /** Evidence that is no longer written would show no double run either. */
+    void requireSingleRuns() throws IOException {
+        for (String guest : List.of(machine.name(), PLAIN.name())) {
+            File evidence =
+                    cluster.machines().evidence().resolve(guest + ".log").toFile();
+            long before = evidence.length();
+            cluster.await("the evidence of " + guest + " grows", PATIENCE, () -> evidence.length() > before);
+        }
+        assertThat(cluster.machines().doubleRuns()).as("double runs").isEmpty();
     }
 
     private GuestState await(String guest, String what, Predicate<GuestState> condition) {

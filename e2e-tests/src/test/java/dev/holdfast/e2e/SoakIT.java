@@ -60,6 +60,9 @@ class SoakIT {
     @Test
     void everyFault() throws Exception {
         soak(faults.all(), () -> "");
+        if (System.getProperty("faults") == null) {
+            guests.requireFailovers();
+        }
     }
 
     @Test
@@ -100,9 +103,7 @@ class SoakIT {
         fault.accept(victim);
         faults.repair();
         guests.awaitProtected();
-        assertThat(machine.cluster().machines().doubleRuns())
-                .as("double runs after %s", name)
-                .isEmpty();
-        return guests.requireRows(since);
+        guests.requireSingleRuns();
+        return guests.requireRows(since, SoakFaults.unheard(name));
     }
 }

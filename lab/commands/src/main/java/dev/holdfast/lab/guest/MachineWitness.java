@@ -67,6 +67,8 @@ final class MachineWitness {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             all = processes.filter(each -> Character.isDigit(each.getFileName().toString().charAt(0))).toList();
         }
+        // The kernel gives the number of an ended process to a new one, which is another run.
+        known.keySet().removeIf(pid -> !all.contains(Path.of("/proc", pid)));
         for (Path each : all) {
             String pid = each.getFileName().toString();
             try {
