@@ -23,7 +23,7 @@ final class Inventory {
     static final String LIBRARIES = "/usr/lib/holdfast/lib/";
 
     private static final Pattern LEGAL_FILE =
-            Pattern.compile("(?i)(.*/)?[\\w-]*(licen[cs]e|notice|copying|authors)[\\w.-]*");
+            Pattern.compile("(?i)(.*/)?[\\w-]*(licen[cs]e|notice|copying|authors|_lic)[\\w.-]*");
 
     /** Their standard texts have a blank for the holder, whose name has to be passed on. */
     private static final Pattern NAMES_ITS_HOLDER = Pattern.compile("MIT|ISC|BSD-.*");
