@@ -1,5 +1,6 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.schemas.SchemaCatalogue;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
@@ -24,10 +25,19 @@ public final class Main {
         }
         // Two clusters' nodes may have the same names, one after the other, in one process.
         Security.setProperty("networkaddress.cache.ttl", "0");
+        if (args.length > 0 && WITHOUT_LOG.contains(args[0])) {
+            Thread.ofPlatform().daemon().name("schemas").start(Main::parseSchemas);
+        }
         int code = Holdfast.commandLineFor(args)
                 .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8))
                 .execute(args);
         System.exit(code);
+    }
+
+    /** That takes a quarter of these commands' time, and another core can do it while they connect to the cluster. */
+    private static void parseSchemas() {
+        SchemaCatalogue catalogue = SchemaCatalogue.load();
+        catalogue.subjects().forEach(catalogue::versions);
     }
 }
