@@ -31,7 +31,7 @@ class JoiningIT {
         assertThat(refusal("holdfast join 10.77.0.11 " + JoinCode.random().text())).contains("does not know this code");
         assertThat(refusal(join + " --node a")).contains("that name is taken");
         assertThat(refusal(join + " --address 10.77.0.99")).contains("does not have the address");
-        assertThat(refusal("echo 10.77.0.12 second >> /etc/hosts; " + join + " --address second")).contains("on a ", "does not resolve");
+        assertThat(refusal("echo 10.77.0.12 second >> /etc/hosts; " + join + " --address second")).contains("on host a.", "does not resolve");
         assertThat(refusal("unshare -m sh -c 'mount -t tmpfs none /var/lib/holdfast; " + join + "'")).contains("local disk");
         assertThat(refusal("unshare -m sh -c 'mount --bind " + System.getProperty("java.home") + " /mnt; mount -t tmpfs none /usr/lib/jvm; "
                 + "mount -t tmpfs none /opt; JAVA_HOME=/mnt " + join + "'")).contains("ln -sT /mnt");

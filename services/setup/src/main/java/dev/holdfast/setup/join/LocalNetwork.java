@@ -62,8 +62,9 @@ public final class LocalNetwork {
             return Stream.of(InetAddress.getAllByName(name)).filter(Inet4Address.class::isInstance).findFirst()
                     .orElseThrow(UnknownHostException::new);
         } catch (UnknownHostException unknown) {
-            throw Failure.badInput("'%1$s' does not resolve to an IPv4 address. Use the address, or: echo 'ADDRESS %1$s' >> /etc/hosts"
-                    .formatted(name));
+            // The person may read this on another host, where the name does resolve.
+            throw Failure.badInput(("'%1$s' does not resolve to an IPv4 address on host %2$s. Use the address, or run there: "
+                    + "echo 'ADDRESS %1$s' >> /etc/hosts").formatted(name, hostName()));
         }
     }
 
