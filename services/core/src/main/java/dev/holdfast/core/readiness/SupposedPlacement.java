@@ -3,10 +3,10 @@ package dev.holdfast.core.readiness;
 import dev.holdfast.core.decide.order.GuestOrdering;
 import dev.holdfast.core.decide.placement.PlacementRules;
 import dev.holdfast.core.decide.placement.ReadinessRules;
-import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeLoad;
 import dev.holdfast.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,19 +28,12 @@ final class SupposedPlacement {
     private final List<String> nodes;
     private final Set<String> without;
     private final boolean checked;
-    private final Map<String, Load> loads = new HashMap<>();
+
+    /** Of the nodes that would get more guests than they have. */
+    private final Map<String, NodeLoad> loads = new HashMap<>();
 
     /** The node of each wanted guest that has one, in the order of the guests' names. */
     private final Map<String, String> homes = new LinkedHashMap<>();
-
-    private record Load(int guests, int machines, long bytes) {
-
-        static final Load NONE = new Load(0, 0, 0);
-
-        Load plus(GuestState guest) {
-            return new Load(guests + 1, machines + (guest.machineBytes() > 0 ? 1 : 0), bytes + guest.machineBytes());
-        }
-    }
 
     SupposedPlacement(ClusterState state, Set<String> without) {
         this.state = state;
@@ -49,14 +42,10 @@ final class SupposedPlacement {
         this.checked = NodeChecks.areOn(state);
         for (String name : GuestOrdering.byPriority(state, state.guests().keySet())) {
             GuestState guest = state.guests().get(name);
-            List<String> places = Stream.concat(
-                            Stream.ofNullable(guest.destination()),
-                            guest.runners().stream().map(Runner::node))
-                    .distinct()
-                    .toList();
-            places.forEach(node -> add(loads, node, guest));
-            if (guest.isWanted() && !places.isEmpty()) {
-                homes.put(guest.name(), places.getFirst());
+            if (guest.isWanted() && guest.destination() != null) {
+                homes.put(name, guest.destination());
+            } else if (guest.isWanted() && !guest.runners().isEmpty()) {
+                homes.put(name, guest.runners().getFirst().node());
             }
         }
     }
@@ -79,7 +68,7 @@ final class SupposedPlacement {
         return afterLossOf(lost, new HashMap<>(loads), new HashMap<>(homes));
     }
 
-    private List<Gap> afterLossOf(String lost, Map<String, Load> after, Map<String, String> places) {
+    private List<Gap> afterLossOf(String lost, Map<String, NodeLoad> after, Map<String, String> places) {
         List<Gap> gaps = new ArrayList<>();
         homes.forEach((name, home) -> {
             if (home.equals(lost)) {
@@ -94,22 +83,22 @@ final class SupposedPlacement {
 
     /** Changes nothing. */
     FailoverForecast.Share shareOf(NodeState node, String lost) {
-        Map<String, Load> after = new HashMap<>(loads);
+        Map<String, NodeLoad> after = new HashMap<>(loads);
         Map<String, String> places = new HashMap<>(homes);
         List<Gap> gaps = afterLossOf(lost, after, places);
         List<String> arriving = homes.keySet().stream()
                 .filter(guest -> homes.get(guest).equals(lost) && node.name().equals(places.get(guest)))
                 .toList();
-        Load load = after.getOrDefault(node.name(), Load.NONE);
+        NodeLoad load = loadOf(node.name(), after);
         OptionalLong left = LongStream.concat(
-                        Stream.ofNullable(node.host()).mapToLong(host -> host.bytesForMachines() - load.bytes()),
+                        Stream.ofNullable(node.host()).mapToLong(host -> host.bytesForMachines() - load.machineBytes()),
                         NodeChecks.isCurrent(node) ? LongStream.of(leftForStart(node, load)) : LongStream.empty())
                 .min();
         return new FailoverForecast.Share(arriving, left, gaps);
     }
 
-    private static long leftForStart(NodeState node, Load load) {
-        return ReadinessRules.bytesLeft(node.readiness(), load.bytes(), load.machines());
+    private static long leftForStart(NodeState node, NodeLoad load) {
+        return ReadinessRules.bytesLeft(node.readiness(), load.machineBytes(), load.machines());
     }
 
     private List<String> others(GuestState guest, String home) {
@@ -131,19 +120,19 @@ final class SupposedPlacement {
             GuestState guest,
             String home,
             boolean firstReplica,
-            Map<String, Load> taken,
+            Map<String, NodeLoad> taken,
             Map<String, String> places,
             List<Gap> gaps) {
         List<String> others = others(guest, home);
         List<String> ranked = new ArrayList<>(others);
         ranked.sort(PlacementRules.order(
-                state, guest, node -> taken.getOrDefault(node, Load.NONE).guests()));
+                state, guest, node -> loadOf(node, taken).guests()));
         Map<String, String> refusals = new HashMap<>();
         for (String node : ranked) {
-            String refusal = refusal(guest, state.node(node), firstReplica, taken.getOrDefault(node, Load.NONE));
+            String refusal = refusal(guest, state.node(node), firstReplica, loadOf(node, taken));
             refusal = refusal != null ? refusal : PlacementRules.refusalByRule(state, guest, home, node, places);
             if (refusal == null) {
-                add(taken, node, guest);
+                taken.put(node, loadOf(node, taken).plus(guest));
                 return node;
             }
             refusals.put(node, refusal);
@@ -153,11 +142,11 @@ final class SupposedPlacement {
         return null;
     }
 
-    private static void add(Map<String, Load> taken, String node, GuestState guest) {
-        taken.put(node, taken.getOrDefault(node, Load.NONE).plus(guest));
+    private NodeLoad loadOf(String node, Map<String, NodeLoad> supposed) {
+        return supposed.getOrDefault(node, state.load(node));
     }
 
-    private String refusal(GuestState guest, NodeState node, boolean firstReplica, Load load) {
+    private String refusal(GuestState guest, NodeState node, boolean firstReplica, NodeLoad load) {
         String name = node.name();
         String byRule = PlacementRules.refusal(state, guest, name);
         if (byRule != null) {
@@ -173,7 +162,7 @@ final class SupposedPlacement {
         return lack(guest, node, load);
     }
 
-    private String lack(GuestState guest, NodeState node, Load load) {
+    private String lack(GuestState guest, NodeState node, NodeLoad load) {
         boolean isCurrent = NodeChecks.isCurrent(node);
         if (isCurrent && guest.lacks().containsKey(node.name())) {
             return node.name() + " " + guest.lacks().get(node.name());
@@ -186,8 +175,8 @@ final class SupposedPlacement {
     }
 
     /** Placement counts against all memory of the node, the start against what is left of it. */
-    private static long missingBytes(NodeState node, boolean isCurrent, Load load) {
-        long forPlacement = node.host() == null ? 0 : load.bytes() - node.host().bytesForMachines();
+    private static long missingBytes(NodeState node, boolean isCurrent, NodeLoad load) {
+        long forPlacement = node.host() == null ? 0 : load.machineBytes() - node.host().bytesForMachines();
         long forStart = isCurrent ? -leftForStart(node, load) : 0;
         return Math.max(forPlacement, forStart);
     }

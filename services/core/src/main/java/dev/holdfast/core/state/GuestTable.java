@@ -46,24 +46,12 @@ final class GuestTable extends AbstractMap<String, GuestState> implements Sorted
                     first = runner.incarnation();
                 }
             }
-            return new Share(
-                    guest.mayRunOn(node) ? names.with(guest.name(), true) : names,
-                    first,
-                    new NodeLoad(
-                            load.guests() + 1,
-                            load.machineBytes() + guest.machineBytes(),
-                            load.demand().plus(guest.demand())));
+            return new Share(guest.mayRunOn(node) ? names.with(guest.name(), true) : names, first, load.plus(guest));
         }
 
         Share without(GuestState guest) {
             SortedTree<Boolean> left = names.without(guest.name());
-            return new Share(
-                    left,
-                    left.isEmpty() ? null : oldest,
-                    new NodeLoad(
-                            load.guests() - 1,
-                            load.machineBytes() - guest.machineBytes(),
-                            load.demand().minus(guest.demand())));
+            return new Share(left, left.isEmpty() ? null : oldest, load.minus(guest));
         }
     }
 

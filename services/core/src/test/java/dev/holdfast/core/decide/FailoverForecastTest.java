@@ -2,16 +2,20 @@ package dev.holdfast.core.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReadinessReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.readiness.BeatClocks;
 import dev.holdfast.core.readiness.FailoverForecast;
@@ -58,6 +62,35 @@ class FailoverForecastTest {
 
         assertThat(gaps())
                 .containsExactly("if a fails, m3 cannot start: b lacks 3.3 GiB of memory, c lacks 256 MiB of memory");
+    }
+
+    @Test
+    void noMachineMovesToANodeThatLacksTheMemoryForEachQemu() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        runOnA(machine("m1", 4));
+        cluster.declare(machine("m2", 4).with(GuestSpec::nodes, Guests.namedOn("m2", "b").nodes()));
+        cluster.orders.carryOutAll();
+        reports("b", 8 * GIB + MachineHost.QEMU_BYTES, Map.of());
+        reports("c", GIB, Map.of());
+
+        assertThat(gaps()).anyMatch(gap -> gap.contains("m1 cannot start: b lacks 128 MiB of memory"));
+        assertThat(switchover("m1", "b").accepted()).isFalse();
+
+        reports("b", 8 * GIB + 2 * MachineHost.QEMU_BYTES, Map.of());
+        assertThat(switchover("m1", "b").accepted()).isTrue();
+    }
+
+    @Test
+    void noGroupMovesToANodeThatLacksTheMemoryForEachQemu() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
+        GuestSpec partner = machine("m2", 4);
+        runOnA(machine("m1", 4), partner.with(GuestSpec::nodes, partner.nodes().with(NodeRules::together, List.of("m1"))));
+
+        reports("b", 8 * GIB + MachineHost.QEMU_BYTES, Map.of());
+        assertThat(switchover("m1", "b").accepted()).isFalse();
+
+        reports("b", 8 * GIB + 2 * MachineHost.QEMU_BYTES, Map.of());
+        assertThat(switchover("m1", "b").accepted()).isTrue();
     }
 
     @Test
@@ -194,6 +227,11 @@ class FailoverForecastTest {
             cluster.orders.carryOutAll();
             cluster.replicated(spec.name(), "b", "c");
         }
+    }
+
+    private ClusterEvent.CommandAnswered switchover(String guest, String node) {
+        cluster.ask(new OperatorCommand.Switchover(guest, node));
+        return cluster.last(ClusterEvent.CommandAnswered.class);
     }
 
     private void has(String node, long memory) {

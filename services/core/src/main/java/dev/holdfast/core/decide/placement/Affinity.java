@@ -7,6 +7,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeLoad;
 import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +23,6 @@ import java.util.stream.Stream;
  * the one that was placed last leads.
  */
 public final class Affinity {
-
-    /** The check of a group leaves out what QEMU itself takes. */
-    private static final int NO_QEMUS = 0;
 
     private Affinity() {}
 
@@ -211,7 +209,7 @@ public final class Affinity {
 
     /** Why the node does not take all of its group that are wanted; null if it does. */
     public static Reason refusalOfGroup(ClusterState state, GuestState guest, String node) {
-        long bytes = state.load(node).machineBytes();
+        NodeLoad load = state.load(node);
         for (GuestState member :
                 group(state, guest).stream().filter(GuestState::isWanted).toList()) {
             Reason refusal = refusalOfMember(state, member, node);
@@ -219,12 +217,13 @@ public final class Affinity {
                 return Reason.of(
                         "partner-cannot-follow", "%s, so %s cannot follow (rule together)", refusal, member.name());
             }
-            bytes += Candidates.takesRoomOn(member, node) ? 0 : member.machineBytes();
+            load = Candidates.takesRoomOn(member, node) ? load : load.plus(member);
         }
         NodeReadiness readiness = state.node(node).readiness();
-        boolean needsMemory = bytes > state.load(node).machineBytes();
+        boolean needsMemory = load.machineBytes() > state.load(node).machineBytes();
+        int qemus = state.hasRules(RulesVersion.V4) ? load.machines() : 0;
         boolean lacksMemory =
-                needsMemory && readiness != null && ReadinessRules.bytesLeft(readiness, bytes, NO_QEMUS) < 0;
+                needsMemory && readiness != null && ReadinessRules.bytesLeft(readiness, load.machineBytes(), qemus) < 0;
         return lacksMemory
                 ? Reason.of("no-memory-for-group", "%s lacks the memory for all of them (rule together)", node)
                 : null;

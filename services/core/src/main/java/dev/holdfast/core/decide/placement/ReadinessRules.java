@@ -14,6 +14,7 @@ import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeLoad;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Observation;
 import dev.holdfast.core.text.StoredText;
@@ -139,7 +140,9 @@ public final class ReadinessRules {
         if (readiness == null || guest.machineBytes() == 0 || Candidates.takesRoomOn(guest, node)) {
             return null;
         }
-        long missing = -bytesLeft(readiness, state.load(node).machineBytes() + guest.machineBytes(), 1);
+        NodeLoad load = state.load(node).plus(guest);
+        int qemus = state.hasRules(RulesVersion.V4) ? load.machines() : 1;
+        long missing = -bytesLeft(readiness, load.machineBytes(), qemus);
         return missing > 0
                 ? Reason.of("memory-missing", "%s lacks %s of memory", node, ByteSizeText.of(missing))
                 : null;
