@@ -61,7 +61,7 @@ final class RealStage {
     static TestCluster clusterOf(Scenario scenario) {
         GuestSpec guest = guestOf(scenario);
         return TestCluster.withDatabase(scenario.name(), guest.replication().interval(), guest.restart(),
-                Blueprint.of(scenario.setting().nodes().size(), "fast"));
+                Blueprint.of(scenario.setting().nodes().size(), scenario.setting().timing().profile()));
     }
 
     /** Begins as the scenario does: all of it runs and is replicated, and the database is where it is said to be. */
@@ -88,7 +88,6 @@ final class RealStage {
     /** What a scenario can have on real processes: one database. */
     private static GuestSpec guestOf(Scenario scenario) {
         assertThat(scenario.setting().nodes()).isEqualTo(Blueprint.of(scenario.setting().nodes().size(), "fast").nodes());
-        assertThat(scenario.setting().timing().profile()).isEqualTo("fast");
         assertThat(scenario.guests()).singleElement().satisfies(guest ->
                 assertThat(guest.name()).isEqualTo(scenario.name()));
         return scenario.guests().getFirst().spec();
