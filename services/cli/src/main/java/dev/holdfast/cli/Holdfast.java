@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = "Keep guests running on a cluster, and restart them elsewhere if a node fails.",
         footer = {
             "  ./holdfast up                         start the cluster in the folder, or a new one with three nodes",
-            "  ./holdfast create clinic              create a cluster of this machine and two others",
+            "  ./holdfast create clinic              create a cluster of this host and two others",
             "  ./holdfast guest add db.yaml          add a guest and keep it running",
             "  ./holdfast status                     show nodes, guests and problems",
             "  ./holdfast replicas                   show the replicas and their age",

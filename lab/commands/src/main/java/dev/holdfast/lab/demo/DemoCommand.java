@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast demo --pull worst --how silence        worst case: the node with all roles goes silent",
             "  ./holdfast demo --profile fast --runs 3 -o json   three runs, one JSON line each",
             "  ./holdfast demo --storage zfs --interval 2s       use ZFS pools; the failed node keeps the lost rows",
-            "  ./holdfast demo --guest postgres                  use this machine's PostgreSQL",
+            "  ./holdfast demo --guest postgres                  use this host's PostgreSQL",
             "  ./holdfast demo --guest vm --synchronous          use a small virtual machine, and lose no row",
             "  ./holdfast demo --keep --data /var/tmp/demo       leave the cluster running afterwards",
         },

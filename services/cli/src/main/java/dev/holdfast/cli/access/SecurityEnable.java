@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
         name = "enable",
         description = {
             "Turn on access control in an existing cluster.",
-            "All nodes and guests restart once and keep their data. On a cluster of machines, the command prints a 'join' line to run on "
-                    + "each other machine. If it is interrupted, run it again.",
+            "All nodes and guests restart once and keep their data. If the nodes have separate hosts, the command prints a 'join' line to run on "
+                    + "each other host. If it is interrupted, run it again.",
             "A cluster that already has access control gets the rules of this release, without a restart.",
         },
         footer = "  ./holdfast security enable")

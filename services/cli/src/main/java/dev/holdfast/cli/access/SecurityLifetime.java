@@ -27,7 +27,7 @@ final class SecurityLifetime extends AccessVerb {
     private static final Pattern DAYS = Pattern.compile("(\\d{1,9}) ?d");
 
     @Parameters(paramLabel = "DURATION",
-            description = "From 1m to 7300d; initially 730d. Choose far more than the clocks of the machines can differ.")
+            description = "From 1m to 7300d; initially 730d. Choose far more than the clocks of the hosts can differ.")
     private String typed;
 
     @Override

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         name = "list",
         description = {
             "List the certificates in this folder and when they expire.",
-            "For a node on another machine, run './holdfast security list' there, in a folder with the cluster.yaml.",
+            "For a node on another host, run './holdfast security list' there, in a folder with the cluster.yaml.",
         },
         footer = "  ./holdfast security list")
 final class SecurityList extends Verb {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "renew",
         description = {
             "Create new keys and certificates for nodes and the administrator.",
-            "Nodes on this host use them for their next connection, without a restart. For a node on another machine, the files are "
+            "Nodes on this host use them for their next connection, without a restart. For a node on another host, the files are "
                     + "created here. Copy each into that node's 'security' folder under a temporary name, then rename it.",
         },
         footer = {

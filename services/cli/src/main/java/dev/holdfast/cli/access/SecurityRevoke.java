@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         description = {
-            "Revoke a certificate, or all certificates of a node's machine.",
-            "This is permanent and closes their open connections. A revoked machine can return only as a new one, with 'node replace'.",
+            "Revoke a certificate, or all certificates of a node's host.",
+            "This is permanent and closes their open connections. A revoked host can return only as a new one, with 'node replace'.",
         },
         footer = {
             "  ./holdfast security revoke dashboard.pem",
-            "  ./holdfast security revoke --node b   the machine of b was stolen",
+            "  ./holdfast security revoke --node b   the host of b was stolen",
         })
 final class SecurityRevoke extends AccessVerb {
 
@@ -34,7 +34,7 @@ final class SecurityRevoke extends AccessVerb {
             description = "The certificate, or its serial number as 'security list' shows it.")
     private String certificate;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Revoke every certificate of this node's machine.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Revoke every certificate of this node's host.")
     private String node;
 
     @Mixin

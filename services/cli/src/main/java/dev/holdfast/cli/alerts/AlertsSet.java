@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = {
             "Say who gets alerts, and turn them on.",
-            "Checks the file and installs it as alerts.yaml in the folder of each node on this machine.",
-            "It holds secrets, so it is not on the log: run the command on each machine. No node needs a restart.",
+            "Checks the file and installs it as alerts.yaml in the folder of each node on this host.",
+            "It holds secrets, so it is not on the log: run the command on each host. No node needs a restart.",
             "infra/examples/alerts.yaml explains the fields.",
         },
         footer = "  ./holdfast alerts set alerts.yaml")

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description = {
             "Check the journal, sign its last entry and add the signature to a file.",
             "Keep that file outside the cluster. 'audit --signatures' then detects any later change to the "
-                    + "signed entries. Sign as often as you like, for example hourly from cron on a machine that is "
+                    + "signed entries. Sign as often as you like, for example hourly from cron on a host that is "
                     + "not a node.",
             "Create a key with: openssl genpkey -algorithm ed25519 -out key.pem",
             "Create its public key with: openssl pkey -in key.pem -pubout -out key.pub.pem",

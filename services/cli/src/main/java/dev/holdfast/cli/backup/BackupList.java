@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "List backups: age of the data, size, what each added, and when it was proven.",
-            "It reads the log. If the target is installed on this machine, it also asks the target: backups that were thinned out "
+            "It reads the log. If the target is installed on this host, it also asks the target: backups that were thinned out "
                     + "are left out, and snapshots that the log does not know are marked.",
         },
         footer = {

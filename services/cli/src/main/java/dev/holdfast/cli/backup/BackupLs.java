@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  ./holdfast backup ls shop-db data",
-            "  ./holdfast backup ls office /etc --disk system.raw        inside a machine's disk",
+            "  ./holdfast backup ls office /etc --disk system.raw        inside a VM's disk",
             "  ./holdfast backup ls --from vault.yaml                    the guests at a target",
             "  ./holdfast backup ls shop-db --backups --from vault.yaml  the backups of one",
         })

@@ -32,7 +32,7 @@ abstract class BackupReading extends Verb {
     @Option(
             names = "--target",
             paramLabel = "NAME",
-            description = "A target that is set on this machine. Default: that of the guest")
+            description = "A target that is set on this host. Default: that of the guest")
     private String target;
 
     @Option(names = "--from", paramLabel = "FILE", description = "A target's file, with its address and password.")

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a guest from a backup.",
             "Without --as, --replace or --to it brings back a guest that the cluster lacks, and starts it. The data goes to a node on "
-                    + "this machine. After an interruption, run the same command again. See docs/restoring.md.",
+                    + "this host. After an interruption, run the same command again. See docs/restoring.md.",
         },
         footer = {
             "  ./holdfast backup restore shop-db --as shop-old --before 48h",
@@ -66,7 +66,7 @@ final class BackupRestore extends BackupReading {
 
     @Option(
             names = "--old-cluster-is-gone",
-            description = "Confirm that the machines which made the backups will never run again.")
+            description = "Confirm that the hosts which made the backups will never run again.")
     private boolean oldClusterIsGone;
 
     @Option(

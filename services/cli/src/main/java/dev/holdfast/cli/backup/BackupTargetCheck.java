@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = {
             "Check that a target answers, takes data and refuses to delete.",
-            "Also shows its room. Ends with code 1 if a check fails, or if a node of this machine has another file for it.",
+            "Also shows its room. Ends with code 1 if a check fails, or if a node of this host has another file for it.",
         },
         footer = "  ./holdfast backup target check vault")
 final class BackupTargetCheck extends Verb {

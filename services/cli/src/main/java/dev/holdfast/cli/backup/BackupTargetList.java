@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description = {
-            "List the targets that are set up on the nodes of this machine.",
+            "List the targets that are set up on the nodes of this host.",
             "Does not ask the targets, and shows no password.",
         },
         footer = "  ./holdfast backup target list")

@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Set up a place for backups on the nodes of this machine.",
+            "Set up a place for backups on the nodes of this host.",
             "Checks the file and the target, and prepares the target if it is empty.",
-            "The file holds secrets, so it is not on the log: run the command on each machine. No node needs a restart.",
+            "The file holds secrets, so it is not on the log: run the command on each host. No node needs a restart.",
             "infra/examples/backup/vault.yaml explains the fields.",
         },
         footer = "  ./holdfast backup target set vault.yaml")

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                     + "Notes follow: they are advice, and do not change the exit code. Checks that passed are only counted.",
             "The command changes nothing "
                     + "and ends within 15 s, even if nodes do not answer. It checks a node's disk only if the node's folder is "
-                    + "on this machine.",
+                    + "on this host.",
         },
         footer = {
             "  ./holdfast doctor           show what needs a person",

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Test switchover or failover on the live cluster and save the receipts.",
             "Without --pull, each guest moves to another node and back. This causes two short outages and no data loss.",
             "With --pull, a node loses power (all its processes get SIGKILL), its guests fail over, and the node is "
-                    + "powered on again. This works only if all nodes run on one machine.",
+                    + "powered on again. This works only if all nodes run on one host.",
             "The 'drill:' key in a guest's specification sets what is allowed: forbidden, switchover (the default) or "
                     + "pull. The cluster refuses the drill unless it is healthy, and records every step in its log. Receipts "
                     + "are saved as HTML and JSON in receipts/ in the cluster's folder.",

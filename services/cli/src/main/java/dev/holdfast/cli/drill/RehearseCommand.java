@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
             "Rehearse the loss of the node with every role, for profile quick.",
             "Each run is a drill: the roles gather on the controller's node, that node falls silent and is fenced, and its guests "
                     + "fail over. They must have 'drill: pull'. The cluster measures how long its log stood still.",
-            "If all nodes run on one machine, the command cuts the node's links, kills it and starts it again. On separate "
-                    + "machines it tells you when to pull the plug.",
+            "If all nodes run on one host, the command cuts the node's links, kills it and starts it again. On separate "
+                    + "hosts it tells you when to pull the plug.",
         },
         footer = {
             "  ./holdfast settings rehearse --yes            one loss",

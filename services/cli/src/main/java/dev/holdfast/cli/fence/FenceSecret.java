@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "secret",
         description = {
-            "Store the password of a fence device on this machine.",
+            "Store the password of a fence device on this host.",
             "Asks for it without echo, or reads one line from standard input. Writes security/fencing/NAME, mode 0600, in the folder "
-                    + "of each node on this machine.",
-            "Secrets are not on the log: run the command on each machine. No node needs a restart.",
+                    + "of each node on this host.",
+            "Secrets are not on the log: run the command on each host. No node needs a restart.",
         },
         footer = {
             "  ./holdfast fence secret bmc",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
         name = "add-disk",
         description = {
             "Add an empty disk to a virtual machine.",
-            "A machine with a scsi drive and no mirror gets it at once, any other at its next start."
+            "A VM with a scsi drive and no mirror gets it at once, any other at its next start."
         },
         footer = {"  ./holdfast guest add-disk shop data.raw 200GiB"})
 final class GuestAddDisk extends ChangingVerb {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "create",
         description = {
             "Create a virtual machine from an ISO image or a cloud image.",
-            "Copies the image to one node on this host, writes the guest's file, and starts the machine."
+            "Copies the image to one node on this host, writes the guest's file, and starts the VM."
         },
         footer = {
             "  ./holdfast guest create erp --iso windows.iso --os windows --size 200GiB --bridge br0:110",
@@ -37,7 +37,7 @@ final class GuestCreate extends ChangingVerb {
     @Option(
             names = "--iso",
             paramLabel = "FILE",
-            description = "Disc to install from. The machine stays in maintenance until you end that.")
+            description = "Disc to install from. The VM stays in maintenance until you end that.")
     private Path iso;
 
     @Option(names = "--image", paramLabel = "FILE", description = "Cloud image, which cloud-init sets up.")
@@ -79,7 +79,7 @@ final class GuestCreate extends ChangingVerb {
     @Option(
             names = "--forward",
             paramLabel = "PORT=INSIDE",
-            description = "Forward PORT to port INSIDE of the machine. Default: 2222=22; for Windows 3389=3389")
+            description = "Forward PORT to port INSIDE of the VM. Default: 2222=22; for Windows 3389=3389")
     private Map<Integer, Integer> forward = Map.of();
 
     @Option(

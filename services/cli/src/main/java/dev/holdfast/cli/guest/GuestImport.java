@@ -71,16 +71,16 @@ final class GuestImport extends Verb {
     private List<String> bridges = List.of();
 
     @Option(names = "--forward", paramLabel = "PORT=INSIDE", description = {
-            "Forward PORT at the guest's address to port INSIDE of the machine. Default: 2222=22; for Windows 3389=3389"})
+            "Forward PORT at the guest's address to port INSIDE of the VM. Default: 2222=22; for Windows 3389=3389"})
     private Map<Integer, Integer> forward = Map.of();
 
-    @Option(names = "--address", paramLabel = "IP", description = "Address configured in the machine, or the address for the database.")
+    @Option(names = "--address", paramLabel = "IP", description = "Address configured in the VM, or the address for the database.")
     private String address;
 
     @Option(names = "--port", paramLabel = "PORT", description = "Port of the guest's service.")
     private int port;
 
-    @Option(names = "--agent", description = "Assume that qemu-guest-agent runs in the machine, even if the source does not say so.")
+    @Option(names = "--agent", description = "Assume that qemu-guest-agent runs in the VM, even if the source does not say so.")
     private boolean agent;
 
     @Mixin

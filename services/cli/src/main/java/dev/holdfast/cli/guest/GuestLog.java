@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Shows the output of a guest. */
 @Command(
         name = "log",
-        description = {"Show the end of a guest's output, from any machine."},
+        description = {"Show the end of a guest's output, from any host."},
         footer = {"  ./holdfast guest log shop-db"})
 final class GuestLog extends ChangingVerb {
 

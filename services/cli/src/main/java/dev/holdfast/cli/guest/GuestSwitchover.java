@@ -27,13 +27,13 @@ final class GuestSwitchover extends GuestChange {
     @Option(names = "--to", paramLabel = "NODE", description = "Target node. Default: the best node that has a replica")
     private String to;
 
-    @Option(names = "--cold", description = "Shut a machine down and boot it there, instead of migrating it live.")
+    @Option(names = "--cold", description = "Shut a VM down and boot it there, instead of migrating it live.")
     private boolean cold;
 
-    @Option(names = "--live", description = "Refuse to restart a machine that cannot migrate live.")
+    @Option(names = "--live", description = "Refuse to restart a VM that cannot migrate live.")
     private boolean live;
 
-    @Option(names = "--yes", description = "At a terminal, do not ask before a machine is restarted.")
+    @Option(names = "--yes", description = "At a terminal, do not ask before a VM is restarted.")
     private boolean yes;
 
     @Option(names = "--bandwidth", paramLabel = "SIZE", description = "Memory to send per second, for example 50MiB. Default: the node's limit")

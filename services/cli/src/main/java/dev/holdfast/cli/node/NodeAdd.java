@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  ./holdfast node add d                        single-host cluster; then './holdfast node start d'",
-            "  ./holdfast node add d --address 10.77.0.14   creates a folder to move to that machine",
+            "  ./holdfast node add d --address 10.77.0.14   creates a folder to move to that host",
         })
 final class NodeAdd extends ChangingVerb {
 
@@ -27,7 +27,7 @@ final class NodeAdd extends ChangingVerb {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "Address of the node's machine. Not for a single-host cluster. A host name is resolved once, on this machine.")
+            description = "Address of the node's host. Not for a single-host cluster. A host name is resolved once, on this host.")
     private String address;
 
     @Override

@@ -26,22 +26,22 @@ import picocli.CommandLine.Parameters;
         name = "address",
         description = {
             "Move a node to another address.",
-            "First add the new address to its machine. Keep the old one until all nodes have moved. "
+            "First add the new address to its host. Keep the old one until all nodes have moved. "
                     + "The node's guests move away, and it restarts on the new address. The command returns when the node is in sync.",
         },
         footer = {
             "  ./holdfast node address b 10.1.0.12",
-            "  ./holdfast node address b 10.1.0.12 --local   change only the files on this machine",
+            "  ./holdfast node address b 10.1.0.12 --local   change only the files on this host",
         })
 final class NodeAddress extends ChangingVerb {
 
     @Parameters(index = "0", paramLabel = "NODE", description = "The node.")
     private String node;
 
-    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its new IPv4 address. A host name is resolved once, on this machine.")
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its new IPv4 address. A host name is resolved once, on this host.")
     private String given;
 
-    @Option(names = "--local", description = "Change only the files on this machine. Use this if it cannot reach the log.")
+    @Option(names = "--local", description = "Change only the files on this host. Use this if it cannot reach the log.")
     private boolean local;
 
     @Option(

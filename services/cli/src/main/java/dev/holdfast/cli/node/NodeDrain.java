@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         footer = "  ./holdfast node drain a")
 final class NodeDrain extends ChangingVerb {
 
-    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
+    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its host.")
     private String node;
 
     @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "reload",
         description = {
             "Restart a node's process with the installed code, while its guests run on.",
-            "Run it on the node's machine, or use 'systemctl reload holdfast@NODE'. It returns when the node is back and in sync. "
+            "Run it on the node's host, or use 'systemctl reload holdfast@NODE'. It returns when the node is back and in sync. "
                     + "It is refused if guests would end, or the log would stand still. The guard keeps its old code.",
         },
         footer = {

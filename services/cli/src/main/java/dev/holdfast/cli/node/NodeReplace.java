@@ -13,26 +13,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replace",
         description = {
-            "Replace the lost machine of a node with a new one.",
-            "The node must be fenced. The cluster forgets its replicas and refuses the old machine permanently. "
-                    + "The command creates a folder for the new machine. That machine must receive a replica before it can run a guest "
+            "Replace the lost host of a node with a new one.",
+            "The node must be fenced. The cluster forgets its replicas and refuses the old host permanently. "
+                    + "The command creates a folder for the new host. That host must receive a replica before it can run a guest "
                     + "that has data.",
-            "Do not start the old machine again. You can still copy data from its disk by hand.",
+            "Do not start the old host again. You can still copy data from its disk by hand.",
         },
         footer = "  ./holdfast node replace b")
 final class NodeReplace extends ChangingVerb {
 
-    @Parameters(paramLabel = "NODE", description = "The node whose machine is lost.")
+    @Parameters(paramLabel = "NODE", description = "The node whose host is lost.")
     private String node;
 
-    @Option(names = "--no-guests", description = "The new machine only votes. Default: as the machine before it")
+    @Option(names = "--no-guests", description = "The new host only votes. Default: as the host before it")
     private boolean noGuests;
 
-    @Option(names = "--with-guests", description = "The new machine takes guests, also if the one before it only voted.")
+    @Option(names = "--with-guests", description = "The new host takes guests, also if the one before it only voted.")
     private boolean withGuests;
 
     /** 'invite' gives it after it has measured the machine. */
-    @Option(names = "--may-lead", hidden = true, description = "The new machine, which only votes, is fast enough to lead.")
+    @Option(names = "--may-lead", hidden = true, description = "The new host, which only votes, is fast enough to lead.")
     private boolean mayLead;
 
     @Override

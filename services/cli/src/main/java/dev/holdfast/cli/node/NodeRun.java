@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Run a node in the foreground on its own machine.",
+            "Run a node in the foreground on its own host.",
             "Use this in a container or a systemd unit. SIGTERM stops the node cleanly; allow 60 s for that. "
-                    + "'./holdfast init' creates the node's folder. It must be on a local disk and on no other machine.",
+                    + "'./holdfast init' creates the node's folder. It must be on a local disk and on no other host.",
             "With --service, each part of the node runs in its own process or container and can be restarted alone. "
                     + "Start 'guard' first: it is the parent of all guests. Then start broker, heartbeat, recovery, replication and "
                     + "quorum. All parts must see each other's processes and share the node's folder, its address and the folder for "
@@ -43,7 +43,7 @@ final class NodeRun extends Verb {
     private List<String> services = List.of();
 
     @Option(names = "--watchdog", paramLabel = "DEVICE", description = {
-            "Feed this watchdog device, for example /dev/watchdog1. It resets the machine if guests cannot be stopped in time. "
+            "Feed this watchdog device, for example /dev/watchdog1. It resets the host if guests cannot be stopped in time. "
                     + "Default: 'watchdog' in node.yaml, or none"})
     private Path watchdog;
 

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ssh-key",
         description = {
-            "Create a node's SSH key for replication and print the lines for other machines.",
-            "The authorized_keys line allows replication only. The known hosts line holds this machine's host key. "
+            "Create a node's SSH key for replication and print the lines for other hosts.",
+            "The authorized_keys line allows replication only. The known hosts line holds the key of this host's sshd. "
                     + "An existing key is kept.",
-            "Run this on the node's machine. It changes nothing outside the node's folder.",
+            "Run this on the node's host. It changes nothing outside the node's folder.",
         },
         footer = "  ./holdfast node ssh-key /var/lib/holdfast/a")
 final class NodeSshKey extends Verb {
@@ -34,7 +34,7 @@ final class NodeSshKey extends Verb {
             names = "--host-key",
             paramLabel = "FILE",
             defaultValue = "/etc/ssh/ssh_host_ed25519_key.pub",
-            description = "Public host key of this machine's sshd. Default: ${DEFAULT-VALUE}")
+            description = "Public host key of this host's sshd. Default: ${DEFAULT-VALUE}")
     private Path hostKey;
 
     @Override

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Move the guests off a node, then stop it.",
             "By default the guests move without data loss; see --policy. If guests still need the node or its vote, or the log does not "
                     + "answer, the command fails and the node keeps running. --no-drain stops it anyway.",
-            "To stop a node that has its own machine, run the command there and give the node's folder. "
+            "To stop a node that has its own host, run the command there and give the node's folder. "
                     + "Its service manager sees a clean exit.",
         },
         footer = {
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         })
 final class NodeStop extends ChangingVerb {
 
-    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its machine.")
+    @Parameters(paramLabel = "NODE|FOLDER/NODE", description = "Name of the node, or its folder if you are on its host.")
     private String node;
 
     @Option(

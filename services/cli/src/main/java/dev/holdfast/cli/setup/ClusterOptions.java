@@ -15,7 +15,7 @@ final class ClusterOptions {
     @Option(
             names = "--dataset",
             paramLabel = "DATASET",
-            description = "Keep guests' volumes under this ZFS dataset of each machine, for example tank/holdfast. "
+            description = "Keep guests' volumes under this ZFS dataset of each host, for example tank/holdfast. "
                     + "Default: plain directories")
     String dataset;
 

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Create a cluster of this machine and others, with access control.",
-            "Prints a 'join' line for the other machines, checks each of them, and starts all nodes under systemd.",
+            "Create a cluster of this host and others, with access control.",
+            "Prints a 'join' line for the other hosts, checks each of them, and starts all nodes under systemd.",
         },
         footer = "  ./holdfast create clinic --dataset tank/holdfast")
 public final class CreateCommand extends SetupVerb implements TopCommand {
@@ -34,7 +34,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the cluster: lowercase letters, digits and dashes.")
     private String name;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
+    @Option(names = "--node", paramLabel = "NODE", description = "Name of this host's node. Default: its host name")
     private String node;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Voters: 3, 5 or 7. Default: ${DEFAULT-VALUE}")

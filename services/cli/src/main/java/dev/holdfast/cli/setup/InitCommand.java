@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "init",
         description = {
-            "Create the folders for a new cluster of separate machines.",
-            "Writes one folder per node, which you move to its machine, and a cluster.yaml for operators. Never overwrites a file.",
+            "Create the folders for a new cluster of separate hosts.",
+            "Writes one folder per node, which you move to its host, and a cluster.yaml for operators. Never overwrites a file.",
         },
         footer = {
             "  ./holdfast init --data fresh --address a=10.77.0.11 --address b=10.77.0.12 --address c=10.77.0.13",
@@ -38,7 +38,7 @@ public final class InitCommand extends Verb implements TopCommand {
             names = "--address",
             paramLabel = "NODE=ADDRESS",
             required = true,
-            description = "A node and the IPv4 address or host name of its machine. All other nodes must reach it there. "
+            description = "A node and the IPv4 address or host name of its host. All other nodes must reach it there. "
                     + "Repeat for each of 3, 5 or 7 nodes.")
     private List<String> addresses;
 

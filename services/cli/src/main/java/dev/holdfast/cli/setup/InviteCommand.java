@@ -20,8 +20,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "invite",
         description = {
-            "Print a 'join' line for one more machine, and wait for it.",
-            "The machine becomes a non-voting node. With 'join --replace NODE' it replaces a lost machine.",
+            "Print a 'join' line for one more host, and wait for it.",
+            "The host becomes a non-voting node. With 'join --replace NODE' it replaces a lost host.",
         },
         footer = "  ./holdfast invite")
 public final class InviteCommand extends SetupVerb implements TopCommand {

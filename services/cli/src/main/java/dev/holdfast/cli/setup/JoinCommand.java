@@ -26,17 +26,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join",
         description = {
-            "Join this machine to a cluster.",
-            "Use the line that 'create', 'invite' or 'security enable' printed on another machine.",
+            "Join this host to a cluster.",
+            "Use the line that 'create', 'invite' or 'security enable' printed on another host.",
         },
         footer = {
             "  ./holdfast join 10.0.0.1 CODE",
-            "  ./holdfast join 10.0.0.1 CODE --no-guests      a small machine beside two servers, which only votes",
-            "  ./holdfast join 10.0.0.1 CODE --replace b      replace the lost machine of node b",
+            "  ./holdfast join 10.0.0.1 CODE --no-guests      a small host beside two servers, which only votes",
+            "  ./holdfast join 10.0.0.1 CODE --replace b      replace the lost host of node b",
         })
 public final class JoinCommand extends Verb implements TopCommand {
 
-    @Parameters(index = "0", paramLabel = "MACHINE", description = "Address of the machine that printed the code.")
+    @Parameters(index = "0", paramLabel = "HOST", description = "Address of the host that printed the code.")
     private String inviter;
 
     @Parameters(
@@ -46,23 +46,23 @@ public final class JoinCommand extends Verb implements TopCommand {
             description = "The code. Give - to read it from standard input and keep it out of the process list.")
     private List<String> code;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Name of this machine's node. Default: its host name")
+    @Option(names = "--node", paramLabel = "NODE", description = "Name of this host's node. Default: its host name")
     private String node;
 
-    @Option(names = "--replace", paramLabel = "NODE", description = "Replace this node's lost machine, at the same address.")
+    @Option(names = "--replace", paramLabel = "NODE", description = "Replace this node's lost host, at the same address.")
     private String replace;
 
-    @Option(names = "--no-guests", description = "Only vote: run no guests and hold no replicas. The machine needs no pool and no QEMU.")
+    @Option(names = "--no-guests", description = "Only vote: run no guests and hold no replicas. The host needs no pool and no QEMU.")
     private boolean noGuests;
 
-    @Option(names = "--with-guests", description = "With --replace: take guests, also if the machine before this one only voted.")
+    @Option(names = "--with-guests", description = "With --replace: take guests, also if the host before this one only voted.")
     private boolean withGuests;
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "IPv4 address or host name at which other machines reach this one. "
-                    + "Default: the local address of the route to MACHINE")
+            description = "IPv4 address or host name at which other hosts reach this one. "
+                    + "Default: the local address of the route to HOST")
     private String address;
 
     @Override

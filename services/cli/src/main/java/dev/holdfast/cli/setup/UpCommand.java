@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "up",
         description = {
             "Start the cluster in the data folder, or create one if the folder is empty.",
-            "Nodes on separate machines ('./holdfast init') must be started there. This command then waits for them and creates the "
+            "Nodes on separate hosts ('./holdfast init') must be started there. This command then waits for them and creates the "
                     + "topics and first settings of a new cluster. For that it needs only cluster.yaml in the folder.",
         },
         footer = {
@@ -119,7 +119,7 @@ public final class UpCommand extends Verb implements TopCommand {
 
     private void awaitElsewhere(ClusterConfig config) {
         if (heap != null) {
-            throw Failure.badInput("--heap: the nodes run on separate machines. Give the option to './holdfast node run' there");
+            throw Failure.badInput("--heap: the nodes run on separate hosts. Give the option to './holdfast node run' there");
         }
         screen().progress("the nodes start on their own machines; waiting for " + bootstrap(config));
         new BringUp(config, clusterFolder(), screen()::progress).run(timeout);

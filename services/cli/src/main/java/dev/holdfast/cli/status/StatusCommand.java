@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
             "  BACKUP       the age of the data in the newest backup, and when a test restore last passed",
             "",
             "A guest on promises runs while its node sends no heartbeats. If the log stands still, the nodes are asked which do.",
-            "Ages come from the log. Only those of backups use this machine's clock.",
+            "Ages come from the log. Only those of backups use this host's clock.",
             "For monitoring, use --short. It exits with 0 if all is well, 1 if there is a problem, and 3 if the cluster does not answer.",
         },
         footer = {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Write logs, settings and the recent journal to one zip file, without secrets.",
             "It also works when the cluster is down: contents.txt in the file says what is missing and why.",
-            "It reads the logs on this machine only. Run it on each machine."
+            "It reads the logs on this host only. Run it on each host."
         },
         footer = {
             "  ./holdfast support                            write holdfast-support-HOST-TIME.zip here",

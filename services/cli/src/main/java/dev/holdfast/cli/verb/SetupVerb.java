@@ -20,7 +20,7 @@ public abstract class SetupVerb extends Verb {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "IPv4 address or host name at which other machines reach this one. "
+            description = "IPv4 address or host name at which other hosts reach this one. "
                     + "Default: the address of its node, or of the interface with the default route")
     private String address;
 

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
         name = "test",
         description = {
             "Let the watchdog device reset a node, and check that it is in time.",
-            "The guests move to other nodes first. Then the machine is reset without a shutdown. When it is back, it takes guests "
-                    + "again. Run this on another machine. The test goes on if you interrupt the command, and 'doctor' shows the result.",
+            "The guests move to other nodes first. Then the host is reset without a shutdown. When it is back, it takes guests "
+                    + "again. Run this on another host. The test goes on if you interrupt the command, and 'doctor' shows the result.",
         },
         footer = "  ./holdfast watchdog test a")
 final class WatchdogTestCommand extends ChangingVerb {

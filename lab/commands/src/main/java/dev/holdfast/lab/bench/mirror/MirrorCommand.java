@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "mirror",
         description = {
-            "Measure a machine's synchronous mirror and its live migration.",
+            "Measure a VM's synchronous mirror and its live migration.",
             "It runs PostgreSQL in a virtual machine on three nodes."
         },
         footer = {
