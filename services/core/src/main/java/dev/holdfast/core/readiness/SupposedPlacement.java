@@ -125,8 +125,8 @@ final class SupposedPlacement {
             List<Gap> gaps) {
         List<String> others = others(guest, home);
         List<String> ranked = new ArrayList<>(others);
-        ranked.sort(PlacementRules.order(
-                state, guest, node -> loadOf(node, taken).guests()));
+        ranked.sort(
+                PlacementRules.order(state, guest, node -> loadOf(node, taken).guests()));
         Map<String, String> refusals = new HashMap<>();
         for (String node : ranked) {
             String refusal = refusal(guest, state.node(node), firstReplica, loadOf(node, taken));
@@ -176,7 +176,8 @@ final class SupposedPlacement {
 
     /** Placement counts against all memory of the node, the start against what is left of it. */
     private static long missingBytes(NodeState node, boolean isCurrent, NodeLoad load) {
-        long forPlacement = node.host() == null ? 0 : load.machineBytes() - node.host().bytesForMachines();
+        long forPlacement =
+                node.host() == null ? 0 : load.machineBytes() - node.host().bytesForMachines();
         long forStart = isCurrent ? -leftForStart(node, load) : 0;
         return Math.max(forPlacement, forStart);
     }

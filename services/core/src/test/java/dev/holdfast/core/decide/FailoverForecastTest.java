@@ -68,7 +68,8 @@ class FailoverForecastTest {
     void noMachineMovesToANodeThatLacksTheMemoryForEachQemu() {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
         runOnA(machine("m1", 4));
-        cluster.declare(machine("m2", 4).with(GuestSpec::nodes, Guests.namedOn("m2", "b").nodes()));
+        cluster.declare(machine("m2", 4)
+                .with(GuestSpec::nodes, Guests.namedOn("m2", "b").nodes()));
         cluster.orders.carryOutAll();
         reports("b", 8 * GIB + MachineHost.QEMU_BYTES, Map.of());
         reports("c", GIB, Map.of());
@@ -84,7 +85,9 @@ class FailoverForecastTest {
     void noGroupMovesToANodeThatLacksTheMemoryForEachQemu() {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V4, "ann"));
         GuestSpec partner = machine("m2", 4);
-        runOnA(machine("m1", 4), partner.with(GuestSpec::nodes, partner.nodes().with(NodeRules::together, List.of("m1"))));
+        runOnA(
+                machine("m1", 4),
+                partner.with(GuestSpec::nodes, partner.nodes().with(NodeRules::together, List.of("m1"))));
 
         reports("b", 8 * GIB + MachineHost.QEMU_BYTES, Map.of());
         assertThat(switchover("m1", "b").accepted()).isFalse();
