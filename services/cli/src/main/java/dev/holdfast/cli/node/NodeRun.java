@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
         name = "run",
         description = {
             "Run a node in the foreground on its own host.",
-            "Use this in a container or a systemd unit. SIGTERM stops the node cleanly; allow 60 s for that. "
+            "Use this in a container or a systemd unit. SIGTERM stops the node and its guests; allow 60 s for that. "
+                    + "Run 'node drain' first, or guests without a mirror lose what is not replicated. "
                     + "'./holdfast init' creates the node's folder. It must be on a local disk and on no other host.",
             "With --service, each part of the node runs in its own process or container and can be restarted alone. "
                     + "Start 'guard' first: it is the parent of all guests. Then start broker, heartbeat, recovery, replication and "

@@ -42,7 +42,7 @@ final class NodeStop extends ChangingVerb {
 
     @Option(
             names = "--no-drain",
-            description = "Do not move its guests first. They stop with the node, and start elsewhere if that is safe.")
+            description = "Do not move its guests first. They stop with it and fail over, which can lose their newest data.")
     private boolean noDrain;
 
     @Option(
