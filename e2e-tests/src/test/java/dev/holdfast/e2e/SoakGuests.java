@@ -142,7 +142,7 @@ final class SoakGuests implements AutoCloseable {
      * Reads all rows since the start, and returns their figures. Nobody accepts a loss here, so the mirrored guest must have them all.
      * The other may lack only those that a receipt since that time gives up.
      *
-     * @param unheard for how long the fault lets a node serve clients while nobody hears it; a receipt cannot count that time
+     * @param unheard for how long the fault lets a node serve clients while nobody hears it
      */
     String requireRows(Instant since, Duration unheard) throws Exception {
         LoadReport ofMirrored = mirrored.check(PATIENCE);
@@ -166,26 +166,32 @@ final class SoakGuests implements AutoCloseable {
     }
 
     private void requireStated(BitSet lost, Instant since, Duration unheard) {
-        List<Receipt.Loss> stated = receipts().stream()
+        List<Receipt> stated = receipts().stream()
                 .filter(receipt -> receipt.guest().equals(PLAIN.name())
                         && receipt.recovered().at().isAfter(since))
-                .map(Receipt::loss)
-                .filter(loss -> !loss.isNothing() && loss.snapshot() != null)
+                .filter(receipt -> !receipt.loss().isNothing() && receipt.loss().snapshot() != null)
                 .toList();
+        List<Receipt.Loss> losses = stated.stream().map(Receipt::loss).toList();
         long toNodeClock = NativeCalls.clockNanos(NativeCalls.CLOCK_MONOTONIC_RAW) - System.nanoTime();
         assertThat(Arrays.stream(plain.acknowledgedAt(lost))
                         .mapToObj(at -> Duration.ofNanos(at + toNodeClock))
-                        .filter(at -> stated.stream().noneMatch(loss -> covers(loss, unheard, at))))
-                .as("when lost rows were acknowledged that no receipt gives up: %s", stated)
+                        .filter(at -> stated.stream().noneMatch(receipt -> covers(receipt, unheard, at))))
+                .as("when lost rows were acknowledged that no receipt gives up: %s", losses)
                 .isEmpty();
-        stated.forEach(loss -> System.out.println("the receipt states a loss of " + loss.window()));
+        losses.forEach(loss -> System.out.println("the receipt states a loss of " + loss.window()));
     }
 
-    private static boolean covers(Receipt.Loss loss, Duration unheard, Duration acknowledgedAt) {
+    private static boolean covers(Receipt receipt, Duration unheard, Duration acknowledgedAt) {
+        Receipt.Loss loss = receipt.loss();
         Duration afterSnapshot = acknowledgedAt.minus(loss.snapshot().takenAt());
-        return !afterSnapshot.isNegative()
-                && (loss.window() == null
-                        || afterSnapshot.compareTo(loss.window().plus(unheard)) <= 0);
+        if (afterSnapshot.isNegative()) {
+            return false;
+        }
+        if (loss.window() == null) {
+            return true;
+        }
+        Duration afterWindow = afterSnapshot.minus(loss.window());
+        return afterWindow.compareTo(unheard) <= 0 && afterWindow.compareTo(receipt.unheardLoss()) <= 0;
     }
 
     private List<Receipt> receipts() {

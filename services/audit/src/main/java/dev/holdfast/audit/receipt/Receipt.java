@@ -153,6 +153,17 @@ public record Receipt(
         return recovered.decision().event() instanceof GuestEvent.GuestRecovered over && over.live();
     }
 
+    /**
+     * By how much the loss may exceed its window. That ends when the old node was last heard, but a node that is only cut off serves
+     * clients until its guard ends them. Zero if nothing was lost or no node failed, and null if the window is not known.
+     */
+    public Duration unheardLoss() {
+        if (loss.window() == null) {
+            return null;
+        }
+        return kind == Kind.FAILOVER && !loss.isNothing() ? settings.timing().leaseAndWd() : Duration.ZERO;
+    }
+
     /** Whether it was rehearsed. */
     public boolean isDrill() {
         return asked != null && asked.drill();

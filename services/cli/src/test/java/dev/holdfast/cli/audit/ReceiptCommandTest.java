@@ -65,6 +65,7 @@ class ReceiptCommandTest {
         assertThat(run("receipt", Outages.GUEST, "-o", "json")).isEqualTo(ExitCode.OK);
 
         assertThat(json().get("kind").asText()).isEqualTo("restart");
+        assertThat(json().get("unheardLossMs").asLong()).isZero();
     }
 
     /** The records of this journal do not say when the guest had answered last, as those of older releases. */
@@ -85,6 +86,7 @@ class ReceiptCommandTest {
         assertThat(receipt.get("outageMs").asLong()).isBetween(17_000L, 25_000L);
         assertThat(receipt.get("silentMs").asLong()).isBetween(17_000L, 25_000L);
         assertThat(receipt.get("dataLossMs").asLong()).isBetween(1L, 10_000L);
+        assertThat(receipt.get("unheardLossMs").asLong()).isEqualTo(15_000);
         assertThat(receipt.get("tMs").asLong()).isEqualTo(17_000);
         assertThat(receipt.get("evidence")).hasSize(2);
         assertThat(receipt.get("snapshot").get("guid").asText()).isNotEmpty();
@@ -105,7 +107,8 @@ class ReceiptCommandTest {
                 ", the time that the rules use",
                 "R6_SILENCE: two other nodes confirmed",
                 "needed 17.0 s",
-                "It is copied every 5.0 s; no data loss limit is set",
+                "If that node ran on, for example behind a cut cable, up to 15.0 s more are lost.",
+                "The guest is copied every 5.0 s; no data loss limit is set",
                 "came back and",
                 "profile default: lease 10.0 s, watchdog 5.0 s, margin 2.0 s");
         assertThat(out.toString().lines()).noneMatch(line -> line.contains("null"));

@@ -32,15 +32,13 @@ public record OutageList(String guest, List<Row> rows, String note) {
 
         static Row of(Receipt receipt) {
             Instant ended = receipt.recovered().at();
-            Receipt.Loss loss = receipt.loss();
-            String lost = loss.window() == null ? "loss not known" : "lost at most " + ReceiptWords.loss(receipt);
             return new Row(
                     receipt.number(),
                     receipt.guest(),
                     ended.minus(receipt.silent() == null ? receipt.outage() : receipt.silent()),
                     ended,
                     receipt.silent() == null ? "length not known" : ReceiptWords.outage(receipt),
-                    loss.isNothing() ? "nothing lost" : lost,
+                    ReceiptWords.lossInShort(receipt),
                     ReceiptWords.way(receipt) + (receipt.isDrill() ? ", a drill" : ""));
         }
     }

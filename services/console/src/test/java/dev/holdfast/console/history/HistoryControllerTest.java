@@ -184,7 +184,7 @@ class HistoryControllerTest {
     void outagesLinkToTheirReceiptsAndCanBePagedAndFiltered() {
         String link = "/receipt?event=" + failover.number();
 
-        assertThat(body("/outages")).contains(link, "failover from", "lost at most");
+        assertThat(body("/outages")).contains(link, "failover from", "lost at most", "if its node was cut off");
         assertThat(body("/outages", "before=" + failover.number()))
                 .doesNotContain(link)
                 .contains("no finished outage");

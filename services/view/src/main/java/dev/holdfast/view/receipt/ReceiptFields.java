@@ -38,6 +38,7 @@ public final class ReceiptFields {
                 .and("ownStartMs", receipt.ownStart())
                 .and("powerCut", receipt.powerCut().map(ReceiptFields::powerCut).orElse(null))
                 .and("dataLossMs", receipt.loss().window())
+                .and("unheardLossMs", receipt.unheardLoss())
                 .and("snapshot", snapshot(receipt.loss()))
                 .and("mirrorDecision", receipt.mirror().map(Mirror::decision).orElse(null))
                 .and("intervalMs", receipt.loss().interval())

@@ -168,10 +168,24 @@ public final class ReceiptWords {
                 : receipt.loss().window() == null ? "unknown" : Span.of(receipt.loss().window());
     }
 
+    /** The loss in a few words, for a list. */
+    public static String lossInShort(Receipt receipt) {
+        Duration window = receipt.loss().window();
+        if (window == null) {
+            return "loss not known";
+        }
+        if (window.isZero()) {
+            return "nothing lost";
+        }
+        Duration unheard = receipt.unheardLoss();
+        return "lost at most " + Span.of(window)
+                + (unheard.isZero() ? "" : ", or " + Span.of(window.plus(unheard)) + " if its node was cut off");
+    }
+
     /** What the two columns of times are. */
     static String clocks() {
         return "After is log time: the elapsed time that the nodes' heartbeats prove. All decisions use it. Times of "
-                + "day come from the clock of the machine that wrote the record. No decision uses them.";
+                + "day come from the clock of the host that wrote the record. No decision uses them.";
     }
 
     /** What the data-loss window means. */
@@ -187,14 +201,19 @@ public final class ReceiptWords {
                     ? "Nothing was lost: the guest continued with its newest data."
                     : "Nothing was lost: the promoted replica was made after the guest stopped.";
         }
-        String promise = " It is copied every " + Span.of(loss.interval())
+        String promise = " The guest is copied every " + Span.of(loss.interval())
                 + (loss.limit() == null
                         ? "; no data loss limit is set."
                         : "; a loss of more than " + Span.of(loss.limit()) + " needs an operator's approval.");
-        return loss.window() == null
-                ? "The loss is not known: the old node was disarmed, or a restart after the snapshot reset its clock." + promise
-                : "At most what was written in the last " + Span.of(loss.window())
-                        + (receipt.proof().onPromises() == null ? " before the outage" : " that it ran") + " is lost." + promise;
+        if (loss.window() == null) {
+            return "The loss is not known: the old node was disarmed, or a restart after the snapshot reset its clock." + promise;
+        }
+        String window = Span.of(loss.window());
+        if (receipt.unheardLoss().isZero()) {
+            return "At most what was written in the last " + window + " before the outage is lost." + promise;
+        }
+        return "The writes of the " + window + " before its node was last heard are lost. If that node ran on, for example behind "
+                + "a cut cable, up to " + Span.of(receipt.unheardLoss()) + " more are lost." + promise;
     }
 
     /** What became of the data that had not left the node. */
