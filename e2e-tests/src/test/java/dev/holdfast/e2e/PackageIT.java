@@ -98,6 +98,15 @@ class PackageIT {
         in("holdfast", "down", "--data", DATA);
     }
 
+    @Test
+    @Tag("release")
+    void theDemoRunsWithoutACheckoutOrAnotherJava() {
+        in("rm", "-r", "/opt/java");
+        in("dpkg", "-i", "/tmp/holdfast_amd64.deb", "/tmp/holdfast-lab.deb");
+
+        assertThat(in("holdfast", "demo")).containsPattern("double runs +0,").containsPattern("verdict +PASS");
+    }
+
     private String in(String... command) {
         String[] all = new String[command.length + 3];
         all[0] = "docker";
