@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.scenario;
 
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.world.Onlooker;
@@ -87,6 +88,10 @@ public final class ScriptedRun {
     public void at(Duration time, Action action) {
         check(action);
         cluster.at(time.toNanos(), () -> perform(action));
+    }
+
+    public void changeTiming(Timing timing) {
+        cluster.changeTiming(timing);
     }
 
     private void check(Action action) {

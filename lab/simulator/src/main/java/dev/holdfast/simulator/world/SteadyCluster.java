@@ -276,6 +276,12 @@ public final class SteadyCluster {
         world.log.stall(nanos);
     }
 
+    /** Asks for the next version of the settings. */
+    public void changeTiming(Timing timing) {
+        ClusterSettings inForce = world.settings();
+        world.log.write(world.log.settings, "cluster", inForce.next(inForce.version(), timing, "simulator", "simulated"));
+    }
+
     /** A decision maker on that node can neither read nor commit, while the node's beats are acknowledged. */
     public void storeFails(String node, boolean failing) {
         world.machine(node).storeFails = failing;

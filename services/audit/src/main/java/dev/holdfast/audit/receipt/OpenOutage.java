@@ -37,6 +37,7 @@ final class OpenOutage {
 
     private final String guest;
     private final Runner from;
+    private final Duration leaseAndWd;
     private final Reading lastBeat;
     private final Reading noticed;
     private final Line moved;
@@ -56,6 +57,7 @@ final class OpenOutage {
 
     /**
      * @param from what ran the guest; null if that is not known
+     * @param leaseAndWd for how long its node can run guests while nobody hears it
      * @param lastBeat when its node wrote its last beat; null if that is not known
      * @param noticed when it was noticed
      * @param moved the decision to move it; null if it is not to move
@@ -64,10 +66,11 @@ final class OpenOutage {
      * @param whole whether the journal shows its beginning
      */
     OpenOutage(
-            String guest, Runner from, Reading lastBeat, Reading noticed, Line moved, Asked movedBy, Asked pulledBy,
-            boolean whole) {
+            String guest, Runner from, Duration leaseAndWd, Reading lastBeat, Reading noticed, Line moved, Asked movedBy,
+            Asked pulledBy, boolean whole) {
         this.guest = guest;
         this.from = from;
+        this.leaseAndWd = leaseAndWd;
         this.lastBeat = lastBeat;
         this.noticed = noticed;
         this.moved = moved;
@@ -199,7 +202,7 @@ final class OpenOutage {
 
     private Loss loss(GuestState state, GuestRecovered event, Instant taken) {
         return new Loss(
-                event.dataLoss(), snapshot(), taken, state.spec().replication().interval(), state.spec().lossLimit());
+                event.dataLoss(), snapshot(), taken, state.spec().replication().interval(), state.spec().lossLimit(), leaseAndWd);
     }
 
     /** A fence outweighs all; else what ended the runner, if that was no order of ours; else the order. */

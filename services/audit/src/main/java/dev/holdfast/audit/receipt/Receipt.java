@@ -91,8 +91,9 @@ public record Receipt(
      * @param asOf when that was taken; null if the journal does not say
      * @param interval from one snapshot to the next, as the guest's specification says
      * @param limit beyond which a person would have been asked; null for none
+     * @param leaseAndWd for how long the old node could run guests while nobody heard it
      */
-    public record Loss(Duration window, Snapshot snapshot, Instant asOf, Duration interval, Duration limit) {
+    public record Loss(Duration window, Snapshot snapshot, Instant asOf, Duration interval, Duration limit, Duration leaseAndWd) {
 
         private static final int GUID = 2;
 
@@ -161,7 +162,7 @@ public record Receipt(
         if (loss.window() == null) {
             return null;
         }
-        return kind == Kind.FAILOVER && !loss.isNothing() ? settings.timing().leaseAndWd() : Duration.ZERO;
+        return kind == Kind.FAILOVER && !loss.isNothing() ? loss.leaseAndWd() : Duration.ZERO;
     }
 
     /** Whether it was rehearsed. */

@@ -19,6 +19,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.Aliases;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.LastWriter;
@@ -26,6 +27,7 @@ import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,10 +173,22 @@ public final class Receipts {
         GuestState before = StorageNames.storedAs(turn.before(), guest.spec().storageName());
         Runner from = before == null ? null : runner(before);
         open.put(guest.name(), new OpenOutage(
-                guest.name(), from, from == null ? null : lastBeats.get(life(from)), now(turn),
+                guest.name(), from, leaseAndWd(turn.before(), from), from == null ? null : lastBeats.get(life(from)), now(turn),
                 moves.get(guest.name()), movedBy.get(guest.name()),
                 from == null ? null : announced(nodeDrills.get(life(from)), turn.recordedAt()),
                 before == null || before.outage() == null));
+    }
+
+    /**
+     * A node that is cut off does not learn of shorter settings, so its own heartbeats count. The long lease of a disarmed node does
+     * not: a loss there is known only if the node has reported its guests' end (D5).
+     */
+    private static Duration leaseAndWd(ClusterState state, Runner from) {
+        Duration inForce = state.settings().timing().leaseAndWd();
+        if (from == null || state.node(from.node()).isDisarmed()) {
+            return inForce;
+        }
+        return Collections.max(List.of(inForce, state.node(from.node()).silence()));
     }
 
     /** Null for null, and for what was announced long ago. */

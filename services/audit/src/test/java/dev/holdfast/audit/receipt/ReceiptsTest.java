@@ -20,6 +20,7 @@ import dev.holdfast.core.message.OperatorCommand.DrillNode;
 import dev.holdfast.core.message.OperatorCommand.RequestStart;
 import dev.holdfast.core.message.OperatorCommand.RequestStop;
 import dev.holdfast.core.message.OperatorCommand.Switchover;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.journal.Chain;
 import dev.holdfast.simulator.journal.SimulatedJournal;
 import dev.holdfast.simulator.scenario.Action;
@@ -101,6 +102,17 @@ class ReceiptsTest {
             assertThat(each.baseOffset()).isGreaterThan(proof.silentSince());
         });
         assertThat(proof.says()).contains("(limit 11 s), confirmed by ");
+    }
+
+    @Test
+    void aNodeThatIsCutOffWritesForItsOwnLeaseThoughTheSettingsAreShorterByThen() {
+        told.then(Timing.CAREFUL).during(LONG);
+        told.then(new Action.Cut(owner)).then(Timing.FAST).during(LONG.multipliedBy(2));
+
+        Receipt receipt = only();
+
+        assertThat(receipt.settings().timing()).isEqualTo(Timing.FAST);
+        assertThat(receipt.unheardLoss()).isEqualTo(Timing.CAREFUL.leaseAndWd());
     }
 
     @Test

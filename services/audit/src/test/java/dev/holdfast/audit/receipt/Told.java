@@ -43,6 +43,11 @@ final class Told {
         return then(new Action.Ask(request));
     }
 
+    Told then(Timing timing) {
+        run.changeTiming(timing);
+        return this;
+    }
+
     Told during(Duration time) {
         run.runUntil(run.now().plus(time));
         return this;
