@@ -36,7 +36,8 @@ final class Supplements {
     Receipt added(Receipt receipt, Duration lastBeat) {
         Receipt.Loss loss = receipt.loss();
         if (loss.snapshot() != null && loss.asOf() == null) {
-            loss = new Receipt.Loss(loss.window(), loss.snapshot(), takenAt(receipt), loss.interval(), loss.limit(), loss.leaseAndWd());
+            loss = new Receipt.Loss(
+                    loss.window(), loss.snapshot(), takenAt(receipt), loss.interval(), loss.limit(), loss.leaseAndWd());
         }
         boolean mayHaveLivedOn =
                 receipt.livedOn() == null && receipt.kind() == Receipt.Kind.FAILOVER && receipt.from() != null;
