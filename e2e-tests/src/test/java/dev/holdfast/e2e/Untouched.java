@@ -13,6 +13,8 @@ import dev.holdfast.lab.load.LoadReport;
 import dev.holdfast.lab.load.LoadSettings;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.setup.local.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -41,7 +43,7 @@ final class Untouched implements AutoCloseable {
 
     static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration OWN_PAUSE = Duration.ofMillis(250);
+    private static final String NICE_OF_NODES = "-10";
     private static final int ROWS_PER_SECOND = 20;
 
     static {
@@ -76,38 +78,23 @@ final class Untouched implements AutoCloseable {
         }
 
         /** Zero for one too short to be noticed. */
-        Duration longestSilence() {
-            return gaps.stream().map(Gap::length).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        Duration longestSilence(ClientPauses ownPauses) {
+            return gaps.stream()
+                    .map(ownPauses::observedLength)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
         }
     }
 
     private final TestCluster cluster;
     private final Client program;
-    private final Thread ownPauses = Thread.ofPlatform().daemon().start(Untouched::sayOwnPauses);
+    private final ClientPauses ownPauses = new ClientPauses();
     /** Null without a machine. */
     private Client machine;
 
     private Untouched(TestCluster cluster) {
         this.cluster = cluster;
         this.program = new Client(LoadSettings.of(cluster.url(), "run" + System.nanoTime()));
-    }
-
-    /** The clients share the processors with all nodes, which come first. This tells their own pauses from those of a guest. */
-    private static void sayOwnPauses() {
-        try {
-            while (true) {
-                long before = System.nanoTime();
-                Thread.sleep(OWN_PAUSE.dividedBy(5));
-                Duration slept = Duration.ofNanos(System.nanoTime() - before);
-                if (slept.compareTo(OWN_PAUSE) > 0) {
-                    System.out.printf(
-                            "%s the clients themselves stood still for %d ms%n",
-                            LocalTime.now(ZoneOffset.UTC), slept.toMillis());
-                }
-            }
-        } catch (InterruptedException closed) {
-            // The guests are no longer watched.
-        }
     }
 
     /** The cluster's database alone. */
@@ -181,6 +168,7 @@ final class Untouched implements AutoCloseable {
     /** Only this much: both guests keep their processes, and take rows afterwards. */
     Silences keepProcesses(String what, Runnable fault) {
         clients().forEach(this::awaitRows);
+        giveMachineTheWeightOfANode();
         Set<ProcessIdentity> before = guestProcesses();
         assertThat(before).hasSizeGreaterThanOrEqualTo(clients().size());
         clients().forEach(client -> client.gaps.clear());
@@ -189,8 +177,8 @@ final class Untouched implements AutoCloseable {
 
         assertThat(before).as("the guests' processes after %s", what).allMatch(ProcessIdentity::isAlive);
         clients().forEach(this::awaitRows);
-        Silences silences =
-                new Silences(program.longestSilence(), machine == null ? Duration.ZERO : machine.longestSilence());
+        Silences silences = new Silences(
+                program.longestSilence(ownPauses), machine == null ? Duration.ZERO : machine.longestSilence(ownPauses));
         System.out.printf(
                 "untouched by %s: the program was silent for %d ms at most, the machine for %d ms%n",
                 what, silences.program().toMillis(), silences.machine().toMillis());
@@ -226,6 +214,25 @@ final class Untouched implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    /**
+     * An emulated machine needs half a core for these rows. Beside three busy nodes on two cores, Linux leaves it 8 % of one. Its silence
+     * would then measure this host, and not whether its writes wait. The program keeps the weight of a guest.
+     */
+    private void giveMachineTheWeightOfANode() {
+        if (machine == null) {
+            return;
+        }
+        for (NodeProcess process : cluster.guestProcesses(machine().lastWriter().node())) {
+            try {
+                if (MACHINE.equals(process.guest())) {
+                    Files.writeString(Path.of("/proc/" + process.pid(), "autogroup"), NICE_OF_NODES);
+                }
+            } catch (IOException refused) {
+                System.out.println("the machine keeps the weight of a guest: " + refused);
+            }
+        }
+    }
+
     private void awaitRows(Client client) {
         int before = client.load.rowsAcknowledged();
         cluster.await(
@@ -247,7 +254,7 @@ final class Untouched implements AutoCloseable {
 
     @Override
     public void close() {
-        ownPauses.interrupt();
+        ownPauses.close();
         program.load.close();
         if (machine != null) {
             machine.load.close();
