@@ -10,6 +10,7 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.plan.UpsStatus;
 import dev.holdfast.core.plan.Usage;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.fault.Planned;
 import dev.holdfast.simulator.invariant.AnswersInTime;
@@ -305,10 +306,18 @@ public final class Simulation {
             }
         }
         long atWork = world.machines.stream()
-                .filter(machine -> machine.life != null && machine.life.isAtWork() && !machine.link.isCutForGood()).count();
+                .filter(machine -> machine.life != null && machine.life.isAtWork() && !machine.link.isCutForGood())
+                .filter(machine -> !reusesBootCounter(machine)).count();
         if (2 * atWork > world.machines.size()) {
             world.invariants.settled(world.committed(), world.running());
         }
+    }
+
+    /** Both its disk and the heartbeat log have forgotten a boot. Its heartbeats are rightly refused until it boots again. */
+    private boolean reusesBootCounter(Machine machine) {
+        NodeState known = world.committed().node(machine.name);
+        return known.incarnation() != null && known.incarnation().boot() == machine.life.incarnation().boot()
+                && !machine.bootId.equals(known.bootId());
     }
 
     private boolean allWell() {

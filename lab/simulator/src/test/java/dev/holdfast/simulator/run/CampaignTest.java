@@ -43,6 +43,17 @@ class CampaignTest {
         assertThat(told.violations).isEmpty();
     }
 
+    /** In 231, a node without a vote is the first after an outage. In 1753, one voter hangs and another uses a boot counter twice. */
+    @ParameterizedTest
+    @CsvSource({"4, 231", "4, 1753"})
+    void rareCoincidencesInLargerClustersEndWell(int nodes, long seed) {
+        Told told = new Told();
+
+        Campaign.run(new Campaign.Plan(seed, 1, nodes, Fault.assumed()), told);
+
+        assertThat(told.violations).isEmpty();
+    }
+
     /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
     @ParameterizedTest
     @CsvSource({"119, 'planned-work,command'", "771, 'planned-work,command,power-loss,cold-start'"})

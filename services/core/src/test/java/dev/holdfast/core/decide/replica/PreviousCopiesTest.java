@@ -13,6 +13,8 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.safety.CopyRule;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PreviousCopiesTest {
 
@@ -176,6 +178,29 @@ class PreviousCopiesTest {
         assertThat(cluster.startedOn()).isEqualTo("a");
     }
 
+    /** Only voters show a cold start, so the mirror's node still seems to be alive. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "c"})
+    void aNonVoterThatIsFirstAfterAnOutageKeepsItsMachineWhetherTheMirrorReturnsOrNot(String returning) {
+        Cluster cluster = largeMachineOnNonVoter();
+        cluster.crash("a", "b", "c", "d");
+        cluster.silenceFor(Duration.ofMinutes(10));
+        cluster.mark();
+
+        cluster.reboot("d");
+        assertThat(cluster.last(GuestEvent.PromoteReplica.class).node()).isEqualTo("c");
+        cluster.orders.forgetAll();
+        cluster.reboot("b");
+        cluster.reboot(returning);
+        cluster.beatsFor(Duration.ofSeconds(20));
+        cluster.orders.carryOutAll();
+
+        assertThat(cluster.last(GuestEvent.GuestRecovered.class))
+                .extracting("node", "dataLoss")
+                .containsExactly("d", Duration.ZERO);
+        assertThat(cluster.events(GuestEvent.SetAside.class)).extracting("node").doesNotContain("d");
+    }
+
     @Test
     void aLargeMachineThatWasStoppedInOrderStartsInPlace() {
         Cluster cluster = MirroredCluster.withDisk(MirroredCluster.LARGE, RestartPolicy.DEFAULT);
@@ -202,6 +227,18 @@ class PreviousCopiesTest {
         assertThat(cluster.db().surplus())
                 .as("what the disk holds becomes a branch")
                 .isEmpty();
+    }
+
+    private static Cluster largeMachineOnNonVoter() {
+        Cluster cluster = MirroredCluster.withDisk(MirroredCluster.LARGE, RestartPolicy.DEFAULT);
+        cluster.members("d");
+        cluster.beatsFor(Duration.ofSeconds(2));
+        cluster.replicated("db", "d");
+        cluster.ask(new OperatorCommand.Switchover("db", "d", true, 0));
+        cluster.orders.carryOutAll();
+        assertThat(cluster.startedOn()).isEqualTo("d");
+        MirroredCluster.mirrorOn(cluster, "c");
+        return cluster;
     }
 
     /** The first run has lasted a minute since its replicas, and the second has begun. */
