@@ -9,6 +9,7 @@ import dev.holdfast.core.event.AttentionEvent;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Event;
+import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.message.AlertReport;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.message.Message;
@@ -47,9 +48,19 @@ class AlertsUnderFaultsTest {
                     second);
 
             assertThat(result.violation()).as("seed %d", seed).isNull();
-            assertThat(second.with).as("seed %d", seed).isEqualTo(second.without);
+            assertThat(untilARetry(second.with)).as("seed %d", seed).isEqualTo(untilARetry(second.without));
         }
         assertThat(ordered).contains(AlertMessage.Kind.TROUBLE, AlertMessage.Kind.FAILOVER, AlertMessage.Kind.OVER);
+    }
+
+    /**
+     * With alerts, the clock steps only in turns that decide nothing else. So a guest in error may be retried one heartbeat later, and
+     * the inputs of the first run then no longer fit the second.
+     */
+    private static List<Event> untilARetry(List<Event> events) {
+        return events.stream()
+                .takeWhile(event -> !(event instanceof SupervisionEvent.RetryScheduled))
+                .toList();
     }
 
     private final class WithAlerts implements Onlooker {
