@@ -54,7 +54,9 @@ class ZfsPowerCutTest {
 
     @AfterEach
     void destroyPools() throws IOException {
-        pools.close();
+        if (pools != null) {
+            pools.close();
+        }
     }
 
     interface Operation {
