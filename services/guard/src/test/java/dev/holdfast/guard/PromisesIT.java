@@ -37,6 +37,9 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class PromisesIT {
     private static final Timing TIMING = Timing.RAPID.withLease(Duration.ofSeconds(3));
+    /** Its watchdog time is longer than a whole promise of the other timing. */
+    private static final Timing LONG_WATCHDOG = Timing.DEFAULT.withLease(Duration.ofSeconds(7));
+
     private static final Incarnation INCARNATION = new Incarnation(1, 1);
     private static final Map<String, String> ADDRESSES =
             Map.of("a", "127.76.0.1", "b", "127.76.0.2", "c", "127.76.0.3");
@@ -51,6 +54,7 @@ class PromisesIT {
         private GuardClient guard;
         private long seq;
         private long acked;
+        private Timing timing = TIMING;
 
         Services(String node) throws IOException {
             this.node = node;
@@ -73,7 +77,7 @@ class PromisesIT {
             guard.checkIn(INCARNATION);
             seq++;
             return guard.beforeHeartbeat(
-                            INCARNATION, new HeartbeatNotice(seq, acked, TIMING.lease(), PromiseTimes.of(TIMING)))
+                            INCARNATION, new HeartbeatNotice(seq, acked, timing.lease(), PromiseTimes.of(timing)))
                     .orThrow();
         }
 
@@ -81,7 +85,7 @@ class PromisesIT {
         GuardReport beat(Services reader) {
             GuardReport report = announce().report();
             acked = seq;
-            guard.arm(INCARNATION, machine.lease(TIMING.lease()), TIMING.wd()).orThrow();
+            guard.arm(INCARNATION, machine.lease(timing.lease()), timing.wd()).orThrow();
             if (report.contact() != null) {
                 reader.guard.knowPeer(node, report.contact()).orThrow();
             }
@@ -115,7 +119,7 @@ class PromisesIT {
                 () -> observer.promises()
                                 .orThrow()
                                 .unacknowledged()
-                                .compareTo(TIMING.lease().multipliedBy(2))
+                                .compareTo(a.timing.lease().multipliedBy(2))
                         > 0);
     }
 
@@ -138,6 +142,36 @@ class PromisesIT {
             a.beat(b);
             return b.beat(a).heard().get("a").services() == ServicesState.RUNNING;
         });
+        assertThat(a.machine.marked()).isEqualTo(guest);
+    }
+
+    @Test
+    void aGuestOutlivesServicesThatEndJustAfterTheTimingBecameLonger() throws IOException {
+        List<ProcessIdentity> guest = a.machine.marked();
+        a.timing = LONG_WATCHDOG;
+        a.beat(b);
+
+        a.guard.close();
+        awaitWithoutLog();
+
+        assertThat(a.machine.connect().resume().refusal()).isEmpty();
+        assertThat(a.machine.marked()).isEqualTo(guest);
+    }
+
+    @Test
+    void aGuestOutlivesServicesThatResumeUnderAShorterTiming() throws IOException {
+        List<ProcessIdentity> guest = a.machine.marked();
+        a.timing = LONG_WATCHDOG;
+        a.beat(b);
+        a.beat(b);
+        a.guard.close();
+        awaitWithoutLog();
+
+        a.timing = TIMING;
+        a.guard = a.machine.connect();
+        a.guard.resume().orThrow();
+        a.beat(b);
+
         assertThat(a.machine.marked()).isEqualTo(guest);
     }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param logEnd when the lease by acknowledgements ends
  * @param length the lease that the newest heartbeat named
  * @param lengthChanged whether that has changed since the last feeding
- * @param wd the watchdog time that the guard was fed with last
+ * @param wd the watchdog time that the guard was fed with last, but at most that of its times then. It is taken off each promise, so a
+ *     longer one might leave nothing of it
  * @param times what it asks for: never more than an acknowledged heartbeat named, nor more than the newest one names
  * @param named those of the newest heartbeat
  * @param namedSince the first heartbeat that named them
@@ -83,7 +84,8 @@ public record GuardLease(
     }
 
     /** An outdated feeding renews nothing. */
-    public GuardLease fed(Duration left, Duration newWd, Duration now) {
+    public GuardLease fed(Duration left, Duration fedWd, Duration now) {
+        Duration newWd = earlier(fedWd, times.wd());
         return new GuardLease(
                 isOutdated(left) ? logEnd : now.plus(left), length, false, newWd, times, named, namedSince, promises);
     }
@@ -135,6 +137,12 @@ public record GuardLease(
      * @return empty if the lease would not outlive the timer of the watchdog device, so that the deadline stays as it is
      */
     public Optional<Watch.Armed> renewed(Watch.Armed armed, int needed, boolean hasDevice, Duration now) {
+        if (!hasDevice && wd.compareTo(times.wd()) > 0) {
+            // The services have resumed under a shorter timing, and cannot feed yet. A device keeps its time: its timer
+            // still runs.
+            return new GuardLease(logEnd, length, lengthChanged, times.wd(), times, named, namedSince, promises)
+                    .renewed(armed, needed, false, now);
+        }
         Duration end = end(needed);
         if (hasDevice && now.plus(wd).compareTo(end) >= 0) {
             return Optional.empty();

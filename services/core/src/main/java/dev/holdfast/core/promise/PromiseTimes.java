@@ -15,8 +15,9 @@ import java.util.List;
  * @param span how long after an answered ask anything may run: the lease less one beat, plus the watchdog time
  * @param duration how long the other guard must keep its promise, by its own clock
  * @param interval between two asks
+ * @param wd the watchdog time that the span includes
  */
-public record PromiseTimes(Duration span, Duration duration, Duration interval) {
+public record PromiseTimes(Duration span, Duration duration, Duration interval, Duration wd) {
     private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
     private static final int ASKS_PER_LEASE = 16;
 
@@ -30,6 +31,7 @@ public record PromiseTimes(Duration span, Duration duration, Duration interval) 
         return new PromiseTimes(
                 span,
                 Duration.ofNanos((long) Math.ceil(span.plus(timing.margin()).toNanos() * drift)),
-                Collections.min(List.of(LONGEST_INTERVAL, timing.beat(), lease.dividedBy(ASKS_PER_LEASE))));
+                Collections.min(List.of(LONGEST_INTERVAL, timing.beat(), lease.dividedBy(ASKS_PER_LEASE))),
+                timing.wd());
     }
 }

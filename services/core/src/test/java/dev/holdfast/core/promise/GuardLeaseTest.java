@@ -12,6 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules V3 and R5 for a guard that holds the lease. */
 class GuardLeaseTest {
@@ -55,6 +56,37 @@ class GuardLeaseTest {
 
         lease = lease.beforeHeartbeat(notice(3, 2, Timing.CAREFUL), ZERO);
         assertThat(lease.times()).isEqualTo(PromiseTimes.of(Timing.CAREFUL));
+    }
+
+    /** If the services end after that feeding, no further heartbeat tells the guard that it may ask for longer times. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLongerWatchdogTimeWaitsForTheLongerPromises(boolean hasDevice) {
+        Timing before = Timing.RAPID;
+        lease = GuardLease.first(notice(1, 0, before)).fed(before.lease(), before.wd(), ZERO);
+        lease = lease.beforeHeartbeat(notice(2, 1, TIMING), ZERO).fed(TIMING.lease(), TIMING.wd(), ZERO);
+
+        promise("b", 30);
+        assertThat(lease.renewed(ARMED, 1, hasDevice, ofSeconds(30)))
+                .hasValueSatisfying(armed -> assertThat(armed.deadline()).isGreaterThan(ofSeconds(30)));
+
+        lease = lease.beforeHeartbeat(notice(3, 2, TIMING), ofSeconds(30))
+                .fed(TIMING.lease(), TIMING.wd(), ofSeconds(30));
+        assertThat(lease.wd()).isEqualTo(TIMING.wd());
+    }
+
+    /** The timing became shorter while the services were away. They cannot feed before their first heartbeat. */
+    @Test
+    void servicesThatResumeUnderAShorterTimingEndNoLease() {
+        promise("b", 30);
+
+        lease = lease.beforeHeartbeat(notice(2, 0, Timing.RAPID), ofSeconds(30));
+
+        assertThat(lease.renewed(ARMED, 1, false, ofSeconds(30)).map(Watch.Armed::deadline))
+                .contains(Timing.RAPID.lease().minus(Timing.RAPID.beat()).plusSeconds(30));
+        assertThat(lease.renewed(ARMED, 1, true, ofSeconds(30)))
+                .as("a device keeps its deadline")
+                .isEmpty();
     }
 
     @Test

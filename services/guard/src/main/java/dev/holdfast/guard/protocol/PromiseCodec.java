@@ -17,6 +17,7 @@ final class PromiseCodec {
         PromiseTimes times = notice.times();
         out.number(notice.seq()).number(notice.ackedSeq()).duration(notice.lease());
         out.duration(times.span()).duration(times.duration()).duration(times.interval());
+        out.duration(times.wd());
     }
 
     static HeartbeatNotice notice(WireIn in) {
@@ -24,7 +25,7 @@ final class PromiseCodec {
                 in.longNumber(),
                 in.longNumber(),
                 in.duration(),
-                new PromiseTimes(in.duration(), in.duration(), in.duration()));
+                new PromiseTimes(in.duration(), in.duration(), in.duration(), in.duration()));
     }
 
     static void write(PeerList peers, WireOut out) {

@@ -372,7 +372,7 @@ final class Mistakes {
             @Override
             PromiseTimes times(Timing timing) {
                 PromiseTimes times = super.times(timing);
-                return new PromiseTimes(times.span(), duration.apply(timing, times), times.interval());
+                return new PromiseTimes(times.span(), duration.apply(timing, times), times.interval(), times.wd());
             }
         };
     }

@@ -105,6 +105,10 @@ class PromiseModelTest {
                 besideOld(Setting.of(LONG, SHORT, DISARMED, SHORT).with(SLOW_LOG, HELD_UP), OLD_RELEASE)),
         A_WATCHDOG_TIME_AND_A_SLOW_LOG(
                 besideOld(Setting.of(SHORT, LONG_WATCHDOG, SHORT).with(SLOW_LOG, DEVICE))),
+        X_RESUMES_WHILE_THE_WATCHDOG_TIME_CHANGES(
+                besideOld(Setting.of(SHORT, LONG_WATCHDOG, SHORT).with(RESUMES, DEVICE))),
+        X_RESUMES_UNDER_ANOTHER_WATCHDOG_TIME_WITHOUT_A_DEVICE(
+                besideOld(Setting.of(SHORT, LONG_WATCHDOG, SHORT).with(RESUMES, SLOW_LOG))),
         DISARMING_WITH_A_DEVICE(besideOld(Setting.of(DISARMED, SHORT, DISARMED).with(SLOW_LOG, HELD_UP, DEVICE))),
         X_RESUMES_WHILE_DISARMING_AND_ARMING(
                 besideOld(Setting.of(SHORT, DISARMED, SHORT).with(SLOW_LOG, RESUMES)));
