@@ -45,6 +45,9 @@ class VlanMachinesIT {
                 .getLast();
         Command.Result result = Command.of(
                         "../infra/ci/emulated-host",
+                        // With two processors and three machines, the emulated host can end without a word.
+                        "--cpus",
+                        "1",
                         "--",
                         "java",
                         "--enable-native-access=ALL-UNNAMED",
