@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The inputs of simulated runs, decided upon once more with alerts on. */
@@ -48,19 +49,24 @@ class AlertsUnderFaultsTest {
                     second);
 
             assertThat(result.violation()).as("seed %d", seed).isNull();
-            assertThat(untilARetry(second.with)).as("seed %d", seed).isEqualTo(untilARetry(second.without));
+            int comparable = Math.min(firstEndOfATimer(second.with), firstEndOfATimer(second.without));
+            assertThat(second.with.stream().limit(comparable).toList())
+                    .as("seed %d", seed)
+                    .isEqualTo(second.without.stream().limit(comparable).toList());
         }
         assertThat(ordered).contains(AlertMessage.Kind.TROUBLE, AlertMessage.Kind.FAILOVER, AlertMessage.Kind.OVER);
     }
 
     /**
-     * With alerts, the clock steps only in turns that decide nothing else. So a guest in error may be retried one heartbeat later, and
-     * the inputs of the first run then no longer fit the second.
+     * Alerts add turns, and step the clock only in turns that decide nothing else. So a timer may end a turn sooner or later, and the
+     * inputs of the first run then no longer fit the second.
      */
-    private static List<Event> untilARetry(List<Event> events) {
-        return events.stream()
-                .takeWhile(event -> !(event instanceof SupervisionEvent.RetryScheduled))
-                .toList();
+    private static int firstEndOfATimer(List<Event> events) {
+        return IntStream.range(0, events.size())
+                .filter(index -> events.get(index) instanceof SupervisionEvent.ErrorRetried
+                        || events.get(index) instanceof SupervisionEvent.GuestMaintenanceEnded)
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
     }
 
     private final class WithAlerts implements Onlooker {
