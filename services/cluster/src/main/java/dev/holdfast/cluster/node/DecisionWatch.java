@@ -66,6 +66,8 @@ public final class DecisionWatch implements AutoCloseable {
     private final AtomicLong updates = new AtomicLong();
     /** The newest record of each key, in the order of the log, until its end is reached for the first time. */
     private final SequencedMap<String, ConsumerRecord<byte[], byte[]>> backlog = new LinkedHashMap<>();
+    /** Whether the state is read a second time, record by record, because a foreign record hid the one before it. */
+    private boolean isRereading;
     private volatile boolean hasReachedEnd;
     private Consumer<byte[], byte[]> consumer;
     private ReadingLoop loop;
@@ -119,19 +121,30 @@ public final class DecisionWatch implements AutoCloseable {
             } else if (hasReachedEnd) {
                 learn(record);
                 updates.incrementAndGet();
+            } else if (isRereading) {
+                learn(record);
             } else {
                 backlog.putLast(keyOf(record), record);
             }
         }
         OptionalLong state = consumer.currentLag(STATE);
         if (!hasReachedEnd && state.isPresent() && state.getAsLong() <= 0) {
-            while (!backlog.isEmpty()) {
-                learn(backlog.pollFirstEntry().getValue());
-            }
-            hasReachedEnd = true;
+            takeBacklog();
+            state = consumer.currentLag(STATE);
         }
         OptionalLong events = consumer.currentLag(EVENTS);
         lag = state.isPresent() && events.isPresent() ? Math.max(state.getAsLong(), events.getAsLong()) : -1;
+    }
+
+    private void takeBacklog() {
+        if (backlog.values().stream().map(decoder::decode).anyMatch(Received.Undecodable.class::isInstance)) {
+            isRereading = true;
+            consumer.seekToBeginning(List.of(STATE));
+        } else {
+            backlog.values().forEach(this::learn);
+            hasReachedEnd = true;
+        }
+        backlog.clear();
     }
 
     private void note(ConsumerRecord<byte[], byte[]> record) {

@@ -153,6 +153,19 @@ class DecisionWatchTest {
     }
 
     @Test
+    void aForeignRecordDoesNotHideTheStateBeforeIt() {
+        consumer.updateEndOffsets(Map.of(STATE, 2L));
+        // The mock hands each record out only once, unlike a log.
+        for (int poll = 0; poll < 2; poll++) {
+            put(STATE, 0, StateKey.guest("db"), encode(TopicCatalogue.CLUSTER_STATE, idle(RequestedState.STARTED)));
+            put(STATE, 1, StateKey.guest("db"), new byte[] {'{', '}'});
+            watch.read();
+        }
+
+        assertThat(watch.guests()).containsOnlyKeys("db");
+    }
+
+    @Test
     void onceItHasCaughtUpItShowsEachRecordAtOnce() {
         put(STATE, 0, StateKey.guest("db"), encode(TopicCatalogue.CLUSTER_STATE, idle(RequestedState.STARTED)));
         watch.read();
