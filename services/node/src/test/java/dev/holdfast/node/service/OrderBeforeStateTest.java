@@ -115,6 +115,23 @@ class OrderBeforeStateTest {
         assertThat(storage.live("db")).doesNotExist();
     }
 
+    @Test
+    @Tag("release")
+    void aSetAsideThatFailedIsRepeatedOnceTheStateShowsThatItIsAwaited() throws IOException {
+        Files.writeString(storage.live("db").resolve("row"), "kept");
+        Path branches = storage.live("db").resolveSibling("aside");
+        Files.deleteIfExists(branches);
+        Files.writeString(branches, "a file in the place of the folder");
+        GuestState awaiting = replicated(null, Map.of("a", LIFE + "/" + EPOCH));
+        node.giveBeforeState(new GuestEvent.SetAside("db", EPOCH, "a", LIFE, null, null, 0), awaiting);
+        node.awaitReport(ReplicaReport.SetAsideFailed.class, _ -> true);
+
+        Files.delete(branches);
+
+        String branch = node.awaitReport(ReplicaReport.SetAsideDone.class, _ -> true).aside();
+        assertThat(branches.resolve(branch).resolve("row")).hasContent("kept");
+    }
+
     /** Returns the name of the branch that keeps it; empty if it was deleted. */
     private String setAsideLeftover(GuestState state) throws IOException {
         Files.writeString(storage.live("db").resolve("row"), "kept");
@@ -124,6 +141,10 @@ class OrderBeforeStateTest {
     }
 
     private static GuestState replicated(GuestState.Waiting waiting) {
+        return replicated(waiting, Map.of());
+    }
+
+    private static GuestState replicated(GuestState.Waiting waiting, Map<String, String> asideAsked) {
         Map<String, Snapshot> replicas = Map.of("b", new Snapshot("1-1", 1, 1, Duration.ZERO, "a", LIFE));
         return new GuestState(
                 "db",
@@ -137,7 +158,7 @@ class OrderBeforeStateTest {
                 replicas,
                 List.of(),
                 null,
-                Map.of(),
+                asideAsked,
                 null,
                 null,
                 0,
