@@ -128,7 +128,8 @@ class OrderBeforeStateTest {
 
         Files.delete(branches);
 
-        String branch = node.awaitReport(ReplicaReport.SetAsideDone.class, _ -> true).aside();
+        String branch =
+                node.awaitReport(ReplicaReport.SetAsideDone.class, _ -> true).aside();
         assertThat(branches.resolve(branch).resolve("row")).hasContent("kept");
     }
 
