@@ -8,6 +8,7 @@ import dev.holdfast.setup.local.NodeProcess.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +19,11 @@ import java.util.stream.Stream;
 /** What the supervisors, the guards and the services hold over time. Guests and roles move, so the nodes are added up. */
 final class Footprints {
 
-    /** The share and the amount by which each may differ between two quarters. A heap is not filled evenly. */
+    /** The share and the amount by which each may differ between two quarters. */
     private enum Resource {
         MEMORY_KIB(0.10, 16 * 1024),
+        LIVE_HEAP_KIB(0.10, 16 * 1024),
+        OUTSIDE_HEAP_KIB(0.10, 16 * 1024),
         THREADS(0.02, 3),
         OPEN_FILES(0.02, 8);
 
@@ -37,10 +40,20 @@ final class Footprints {
 
     private static final int QUARTERS = 4;
 
+    /** Few, because each forces a collection, which also closes files that were forgotten. */
+    private static final int HEAP_SAMPLES = 3 * QUARTERS;
+
+    /** It is only printed. {@link JvmMemory} says why, and has the two parts that are compared instead. */
+    private static final Series RESIDENT_SERVICES = new Series(Role.NODE, Resource.MEMORY_KIB);
+
     private final List<NodeProcess> processes = new ArrayList<>();
     private final Map<Series, List<Long>> samples = new LinkedHashMap<>();
+    private final Duration heapInterval;
+    private long heapDueAt;
 
-    Footprints(LocalCluster cluster) {
+    Footprints(LocalCluster cluster, Duration length) {
+        heapInterval = length.dividedBy(HEAP_SAMPLES);
+        heapDueAt = System.nanoTime() + heapInterval.toNanos() / 2;
         for (Role role : List.of(Role.SUPERVISOR, Role.GUARD, Role.NODE)) {
             cluster.nodes().forEach(node -> processes.add(node.process(role)));
         }
@@ -50,13 +63,22 @@ final class Footprints {
     Map<?, Long> sample() throws IOException {
         Map<Series, Long> now = new LinkedHashMap<>();
         Map<Resource, Long> sums = new TreeMap<>();
+        boolean isHeapDue = System.nanoTime() - heapDueAt >= 0;
+        if (isHeapDue) {
+            heapDueAt += heapInterval.toNanos();
+        }
         for (NodeProcess process : processes) {
             assertThat(process.identity().isAlive()).as("%s lives", process).isTrue();
-            for (Resource resource : Resource.values()) {
-                long value = read(process.pid(), resource);
+            Map<Resource, Long> values = read(process.pid());
+            if (isHeapDue && process.role() == Role.NODE) {
+                JvmMemory memory = JvmMemory.measure(process.pid());
+                values.put(Resource.LIVE_HEAP_KIB, memory.liveHeapKib());
+                values.put(Resource.OUTSIDE_HEAP_KIB, memory.outsideHeapKib());
+            }
+            values.forEach((resource, value) -> {
                 now.merge(new Series(process.role(), resource), value, Long::sum);
                 sums.merge(resource, value, Long::sum);
-            }
+            });
         }
         now.forEach((series, value) ->
                 samples.computeIfAbsent(series, _ -> new ArrayList<>()).add(value));
@@ -73,7 +95,7 @@ final class Footprints {
             Resource resource = series.resource();
             String line = "soak: %s: %s %d, then %d".formatted(series.role(), resource, early, late);
             System.out.println(line);
-            if (late > early * (1 + resource.share) + resource.amount) {
+            if (!series.equals(RESIDENT_SERVICES) && late > early * (1 + resource.share) + resource.amount) {
                 grown.add(line);
             }
         });
@@ -88,18 +110,16 @@ final class Footprints {
         return sorted.get(sorted.size() / 2);
     }
 
-    private static long read(long pid, Resource resource) throws IOException {
+    private static Map<Resource, Long> read(long pid) throws IOException {
         Path process = Path.of("/proc", String.valueOf(pid));
-        return switch (resource) {
-            // Without mapped files, which the kernel may drop at any time.
-            case MEMORY_KIB -> status(process, "RssAnon:") + status(process, "VmSwap:");
-            case THREADS -> status(process, "Threads:");
-            case OPEN_FILES -> {
-                try (Stream<Path> files = Files.list(process.resolve("fd"))) {
-                    yield files.count();
-                }
-            }
-        };
+        Map<Resource, Long> values = new TreeMap<>();
+        // Without mapped files, which the kernel may drop at any time.
+        values.put(Resource.MEMORY_KIB, status(process, "RssAnon:") + status(process, "VmSwap:"));
+        values.put(Resource.THREADS, status(process, "Threads:"));
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            values.put(Resource.OPEN_FILES, files.count());
+        }
+        return values;
     }
 
     private static long status(Path process, String field) throws IOException {

@@ -67,7 +67,7 @@ class SoakIT {
 
     @Test
     void nothingGrowsWithoutKills() throws Exception {
-        Footprints footprints = new Footprints(machine.cluster().processes());
+        Footprints footprints = new Footprints(machine.cluster().processes(), LENGTH);
         soak(faults.withoutKills(), () -> "; all nodes " + footprints.sample());
         footprints.requireNoGrowth();
         machine.cluster().proveNobodyFencedBut();
