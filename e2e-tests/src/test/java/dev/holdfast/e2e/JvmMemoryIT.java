@@ -39,7 +39,8 @@ class JvmMemoryIT {
             JvmMemory after = after(process, kind);
 
             assertThat((after.liveHeapKib() - before.liveHeapKib()) / 1024).isCloseTo(heapMib, within(4L));
-            assertThat((after.outsideHeapKib() - before.outsideHeapKib()) / 1024).isCloseTo(outsideMib, within(4L));
+            assertThat((after.outsideHeapKib() - before.outsideHeapKib()) / 1024)
+                    .isCloseTo(outsideMib, within(4L));
         } finally {
             process.destroyForcibly();
         }
