@@ -43,9 +43,6 @@ final class Footprints {
     /** Few, because each forces a collection, which also closes files that were forgotten. */
     private static final int HEAP_SAMPLES = 3 * QUARTERS;
 
-    /** It is only printed. {@link JvmMemory} says why, and has the two parts that are compared instead. */
-    private static final Series RESIDENT_SERVICES = new Series(Role.NODE, Resource.MEMORY_KIB);
-
     private final List<NodeProcess> processes = new ArrayList<>();
     private final Map<Series, List<Long>> samples = new LinkedHashMap<>();
     private final Duration heapInterval;
@@ -95,7 +92,7 @@ final class Footprints {
             Resource resource = series.resource();
             String line = "soak: %s: %s %d, then %d".formatted(series.role(), resource, early, late);
             System.out.println(line);
-            if (!series.equals(RESIDENT_SERVICES) && late > early * (1 + resource.share) + resource.amount) {
+            if (late > early * (1 + resource.share) + resource.amount) {
                 grown.add(line);
             }
         });

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The memory of a Java process, without the free part of its heap. The resident size would mislead in both directions: it rises whenever
+ * The memory of a Java process, without the free part of its heap. The resident size alone misleads in both directions: it rises whenever
  * the collector wants more room, and it hides a leak once the heap has its full size.
  */
 record JvmMemory(long liveHeapKib, long outsideHeapKib) {
