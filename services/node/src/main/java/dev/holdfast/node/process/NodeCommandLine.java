@@ -44,6 +44,8 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder) {
                 "/usr/bin/env", "LC_ALL=C.UTF-8",
                 program.java().toString(),
                 HEAP, "-Xms64m", "-XX:+UseSerialGC", "-Xss512k",
+                // By default the heap keeps the size of its highest peak, unless 70 % of it stay free.
+                "-XX:MaxHeapFreeRatio=50", "-XX:-ShrinkHeapInSteps",
                 // A few hundred requests a second need no optimising compiler, and it takes the processor for minutes
                 // after each start and at each failover, when code runs that never ran before.
                 "-XX:TieredStopAtLevel=1",
