@@ -66,10 +66,7 @@ final class DiskGrowth {
     void look(GuestState guest) {
         boolean isThisRun = guest.phase() instanceof GuestPhase.Running running
                 && running.runner().epoch() == start.epoch();
-        if (!isThisRun
-                || guest.disks().equals(measured)
-                        && guest.spec().equals(tried)
-                        && tooSmall(guest.spec(), measured).isEmpty()) {
+        if (!isThisRun || !hasWork(guest)) {
             return;
         }
         boolean rests = guest.spec().equals(tried) && System.nanoTime() - triedAt < AGAIN_AFTER.toNanos();
@@ -78,6 +75,22 @@ final class DiskGrowth {
             triedAt = System.nanoTime();
             Thread.ofPlatform().name("disks-" + start.guest()).daemon().start(() -> attempt(guest));
         }
+    }
+
+    private boolean hasWork(GuestState guest) {
+        if (!guest.disks().equals(measured)) {
+            return true;
+        }
+        boolean hasToGrow = !tooSmall(guest.spec(), measured).isEmpty();
+        return hasToGrow ? !mayBeRelayed() : !guest.spec().equals(tried);
+    }
+
+    /**
+     * The mirror takes the relay out when a disk has to grow. Until that is complete, QEMU may have the file open twice, and only one of
+     * the two would learn of a new size.
+     */
+    private boolean mayBeRelayed() {
+        return Files.exists(sockets.relay());
     }
 
     private void attempt(GuestState guest) {
@@ -102,11 +115,16 @@ final class DiskGrowth {
         }
     }
 
-    /** Grows what is too small for that specification. */
+    /** Grows what is too small for that specification, unless the relay is in the way. */
     void grow(GuestSpec wanted) throws IOException {
-        try (MonitorDialog qemu = new MonitorDialog(sockets.copies(), ANSWERS_WITHIN)) {
+        if (mayBeRelayed()) {
+            return;
+        }
+        // In this order: a live migration holds the mirror's socket while it waits for the other one.
+        try (MonitorDialog _ = lockOutMirror();
+                MonitorDialog qemu = new MonitorDialog(sockets.copies(), ANSWERS_WITHIN)) {
             // QEMU would also cut a disk, and a later run has the same socket and may have other disks.
-            if (!runs.getAsBoolean()) {
+            if (!runs.getAsBoolean() || mayBeRelayed()) {
                 return;
             }
             for (MachineDisk disk : tooSmall(wanted, sizes(wanted))) {
@@ -115,6 +133,11 @@ final class DiskGrowth {
                         "{\"device\":\"%s\",\"size\":%d}".formatted(device(disk).orElseThrow(), disk.sizeBytes()));
             }
         }
+    }
+
+    /** QEMU serves one client on a socket, so no relay is attached while this is open. Null if the run cannot have a mirror. */
+    private MonitorDialog lockOutMirror() throws IOException {
+        return Files.exists(sockets.mirror()) ? new MonitorDialog(sockets.mirror(), ANSWERS_WITHIN) : null;
     }
 
     /** Of the disks that it runs with and still has. */
