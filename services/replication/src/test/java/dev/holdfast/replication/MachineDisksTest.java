@@ -1,6 +1,7 @@
 package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
@@ -277,6 +278,34 @@ class MachineDisksTest {
         assertThat(next.changedBytes()).hasValue(64 * 1024);
         assertThat(replica.live().resolve("system.raw")).hasSize(100 * MIB).hasSameBinaryContentAs(store.live().resolve("system.raw"));
         assertThat(store.live().resolve("data.raw")).hasSize(2048L * MIB);
+    }
+
+    @Test
+    void aDiskThatHasToGrowInTheMiddleOfADetachCanBeMirroredAgain() throws Exception {
+        StartGuest start = new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, guest(null, null));
+        DiskGrowth growth = new DiskGrowth(start, store.live(), sockets, () -> true, _ -> { });
+        GuestSpec larger = guest(100L * MIB, null);
+        QuorumDrive drive = new QuorumDrive(machine, "disk0", store.live().resolve("system.raw"));
+        try (DiskRelay _ = relayOfSystemDisk(64L * MIB)) {
+            // A refused attach ends where a detach is half done: QEMU has the file open twice.
+            assertThatThrownBy(() -> drive.attach(sockets.relay(), "unknown")).isInstanceOf(MonitorDialog.Refused.class);
+
+            growth.grow(larger);
+
+            drive.detach();
+            Files.delete(sockets.relay());
+        }
+        growth.grow(larger);
+
+        try (DiskRelay _ = relayOfSystemDisk(100L * MIB)) {
+            drive.attach(sockets.relay(), "system");
+            write(0, "write -P 8 99M 1M");
+            assertThat(allocatedBytes(drive.file())).isGreaterThanOrEqualTo(MIB);
+        }
+    }
+
+    private DiskRelay relayOfSystemDisk(long bytes) throws IOException {
+        return new DiskRelay(sockets, Map.of("system", new DiskRelay.Export("system.raw", bytes)), (_, done) -> done.run());
     }
 
     private static GuestSpec guest(Long system, Long data) {
