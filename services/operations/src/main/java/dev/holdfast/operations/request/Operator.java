@@ -30,6 +30,7 @@ import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.LastBeats;
 import dev.holdfast.view.read.Occurrence;
 import dev.holdfast.view.read.PresentState;
+import dev.holdfast.view.read.StateProgress;
 import dev.holdfast.view.read.StateReader;
 import dev.holdfast.view.read.Timeline;
 import java.time.Duration;
@@ -96,9 +97,9 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
 
     private Answer ask(OperatorCommand.Request request, Seen seen) {
         String id = UUID.randomUUID().toString();
-        try (Timeline events = Timeline.fromNow(access)) {
+        try (Timeline events = Timeline.fromNow(access); StateProgress state = StateProgress.fromNow(access)) {
             Position written = write(record(new OperatorCommand(id, who, why, Instant.now(), request, seen)));
-            return await(events, written, event -> toCommand(id, event));
+            return await(events, state, written, event -> toCommand(id, event));
         }
     }
 
@@ -113,10 +114,10 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
         OperatorCommand command = asCarried(
                 new OperatorCommand(id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), request, seen),
                 access.codecs());
-        try (Timeline events = Timeline.fromLast(access, RECENT)) {
+        try (Timeline events = Timeline.fromLast(access, RECENT); StateProgress state = StateProgress.fromNow(access)) {
             return answerAmong(events.readToEnd(), id).orElseGet(() -> {
                 Position written = write(record(command));
-                return await(events, written, event -> toCommand(id, event));
+                return await(events, state, written, event -> toCommand(id, event));
             });
         }
     }
@@ -155,9 +156,9 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
      */
     public Answer change(ClusterSettings next) {
         requireCarried(next, access.codecs());
-        try (Timeline events = Timeline.fromNow(access)) {
+        try (Timeline events = Timeline.fromNow(access); StateProgress state = StateProgress.fromNow(access)) {
             Position written = write(record(TopicCatalogue.CLUSTER_SETTINGS, StateKey.CLUSTER, next));
-            return await(events, written, decision -> toSettings(written, decision));
+            return await(events, state, written, decision -> toSettings(written, decision));
         }
     }
 
@@ -196,7 +197,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
                 : SpecDifference.between(known.spec().with(GuestSpec::requestedState, known.requested()), spec);
         GuestSpecChange declared = new GuestSpecChange(
                 id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh && hasNewSchemas, changes);
-        try (Timeline events = Timeline.fromNow(access)) {
+        try (Timeline events = Timeline.fromNow(access); StateProgress state = StateProgress.fromNow(access)) {
             boolean isPlain = canDeclare(spec);
             if (isPlain && !isCarried(declared)) {
                 throw Failure.failed("an earlier guest named " + spec.name() + " was removed, and its newest data is on " + earlier.node()
@@ -213,7 +214,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
             }
             write(record(new OperatorCommand(id, who, why, Instant.now(), new OperatorCommand.DeclareGuest(spec.name()))));
             Position written = write(record(TopicCatalogue.GUEST_SPECS, spec.name(), declared));
-            return await(events, written, event -> toCommand(id, event));
+            return await(events, state, written, event -> toCommand(id, event));
         }
     }
 
@@ -314,13 +315,15 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     }
 
     /** @param answer what a decision says to the request; empty if it speaks of something else */
-    private Answer await(Timeline events, Position written, Function<Decision, Optional<Answer>> answer) {
+    private Answer await(Timeline events, StateProgress state, Position written, Function<Decision, Optional<Answer>> answer) {
         long end = System.nanoTime() + patience.toNanos();
         while (System.nanoTime() < end) {
             for (Occurrence occurrence : events.poll(POLL)) {
                 if (occurrence instanceof Occurrence.Decided decided) {
                     Optional<Answer> found = answer.apply(decided.decision());
                     if (found.isPresent()) {
+                        // The caller may read the state next. The answer is true even if that state does not come in time.
+                        state.await(decided.decision().sequence(), Duration.ofNanos(end - System.nanoTime()));
                         return found.get();
                     }
                 }
