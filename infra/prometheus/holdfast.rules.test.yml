@@ -94,7 +94,7 @@ tests:
           - exp_labels: {severity: warning, node: a, state: suspect}
             exp_annotations:
               summary: Node a is silent on a moving log and not fenced yet.
-              action: "Look at the machine; if it has no power: holdfast fence confirm a"
+              action: "Look at the host; if it has no power: holdfast fence confirm a"
       - {eval_time: 45s, alertname: HoldfastNodeFenced}
       - {eval_time: 75s, alertname: HoldfastNodeSuspect}
       - eval_time: 75s

@@ -51,14 +51,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer to Prometheus."
-          action: Look at the machine.
+          action: Look at the host.
       - alert: HoldfastNodeSuspect
         expr: holdfast:node_state:max{state="suspect"} == 1 unless on (node) (holdfast:node_on_promises:max == 1)
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} is silent on a moving log and not fenced yet."
-          action: "Look at the machine; if it has no power: holdfast fence confirm {{ $labels.node }}"
+          action: "Look at the host; if it has no power: holdfast fence confirm {{ $labels.node }}"
       # By its own word if the log stands still, by that of the others if its services are away.
       - alert: HoldfastOnPromises
         expr: max by (node) (holdfast_on_promises) == 1 or holdfast:node_on_promises:max == 1
@@ -141,7 +141,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} is {{ $value }} records behind the log."
-          action: Look at the load of the machine.
+          action: Look at the load of the host.
       - alert: HoldfastPoolNotOnline
         expr: holdfast_pool_state{state!="online"} == 1
         for: 1m

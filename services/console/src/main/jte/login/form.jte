@@ -41,7 +41,7 @@
 @if(form.way() == LoginMethod.PASSWORD)
 <p class="hint">The password is in the file that <code>${Wording.here("./holdfast console")}</code> named when it started.</p>
 @else
-<p class="hint">A broker checks your password. On a busy machine that can take half a minute.</p>
+<p class="hint">A broker checks your password. On a busy host that can take half a minute.</p>
 <p class="hint">The administrator makes accounts with <code>${Wording.here("./holdfast security user add")}</code>.</p>
 @endif
 @endif

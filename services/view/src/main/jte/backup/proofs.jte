@@ -68,7 +68,7 @@ Named are today's guests, and those that were declared, changed or removed in it
 @endfor
 
 <h2>How to check this</h2>
-<p>Each receipt is a decision on the cluster's log. On any machine that reaches the cluster:</p>
+<p>Each receipt is a decision on the cluster's log. On any host that reaches the cluster:</p>
 <table class="checks">
 <tr><td><code>holdfast why DECISION</code></td><td>shows that decision and the report that led to it, while the journal still holds it</td></tr>
 <tr><td><code>holdfast audit</code></td><td>checks that no journal entry was changed</td></tr>

@@ -86,7 +86,7 @@ In force: ${ReceiptWords.timing(receipt)}.</p>
 
 <h2>How to check this</h2>
 <p>Each hash covers its entry and the hash before it. Changing one entry changes all later hashes.
-On any machine that reaches the cluster:</p>
+On any host that reaches the cluster:</p>
 <table class="checks">
 <tr><td><code>./holdfast audit</code></td><td>checks that no journal entry was changed</td></tr>
 <tr><td><code>./holdfast replay</code></td><td>checks that the same rules give the same decisions</td></tr>

@@ -68,7 +68,7 @@ class LostMachineIT {
 
         Path log = data.resolve(lost).resolve("logs/node.log");
         cluster.await("it refuses to begin", Duration.ofSeconds(90), () -> read(log).contains(
-                "the machine of this node was replaced by " + cluster.events(NodeReplaced.class).getLast().machine()));
+                "the host of this node was replaced by " + cluster.events(NodeReplaced.class).getLast().machine()));
         assertThat(cluster.state().orElseThrow().node(lost).isLive()).isFalse();
         assertThat(cluster.runner()).isPresent().isNotEqualTo(Optional.of(lost));
     }

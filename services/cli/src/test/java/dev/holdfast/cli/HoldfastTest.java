@@ -217,7 +217,7 @@ class HoldfastTest {
         assertThat(run(INIT)).isEqualTo(ExitCode.OK);
 
         assertThat(out.toString()).contains(
-                "move " + data.resolve("b") + " to the machine 127.88.0.2", "./holdfast up --data " + data);
+                "move " + data.resolve("b") + " to the host 127.88.0.2", "./holdfast up --data " + data);
         assertThat(ClusterFile.read(data).reach())
                 .isEqualTo(new Addresses(Map.of("a", "127.88.0.1", "b", "127.88.0.2", "c", "127.88.0.3")));
         assertThat(data.resolve("c/node.yaml")).exists();

@@ -217,7 +217,7 @@ class GuestAddressIT {
         one.startGuard();
         GuardClient client = armed(one, LONG_WD);
 
-        assertRefused(one, client, new GuestAddress("eth7", ADDRESS, 24), "this machine has no 'eth7'");
+        assertRefused(one, client, new GuestAddress("eth7", ADDRESS, 24), "this host has no 'eth7'");
         assertRefused(one, client, new GuestAddress(Networks.INTERFACE, "10.77.0.1", 24), "has 10.77.0.1 already");
         assertThat(networks.has("one", "10.77.0.1")).isTrue();
         networks.run("br0", "ip", "link", "set", "one", "down");

@@ -36,7 +36,7 @@ public final class RuleWords {
                     + "for the settling time";
             case POWER_FENCING -> "only the log orders a cut of power, and only by a tested level";
             case ROLES -> "the leading roles leave the busiest node";
-            case WATCHDOG -> "a watchdog device must reset its machine in time";
+            case WATCHDOG -> "a watchdog device must reset its host in time";
             case PROMISES -> "while the log moves, a node without heartbeats gets promises for "
                     + DurationText.of(PromiseRules.WITHOUT_HEARTBEATS) + ", or for " + DurationText.of(PromiseRules.WITHOUT_SERVICES)
                     + " while its services restart";

@@ -90,7 +90,7 @@ record S3Answer(int status, HttpHeaders headers, byte[] body) {
             case "InvalidAccessKeyId", "SignatureDoesNotMatch" -> "Check accessKey and secretKey";
             case "AuthorizationHeaderMalformed", "PermanentRedirect", "TemporaryRedirect" -> "Check region and address";
             case "NoSuchBucket" -> "Make the bucket with object lock, or correct the address";
-            case "RequestTimeTooSkewed" -> "Set this machine's clock";
+            case "RequestTimeTooSkewed" -> "Set this host's clock";
             case "AccessDenied" -> "Give the key the rights that docs/offsite-copy.md lists";
             default ->
                 message.matches("(?is).*object ?lock ?configuration.*")

@@ -167,7 +167,7 @@ final class S3Client implements AutoCloseable {
                 "cannot be reached by TLS (" + tls.getMessage() + "). Check address and certificate";
             case ConnectException _ -> "cannot be reached. Check the address, DNS and the firewall";
             case Throwable other ->
-                "did not finish a request (" + other.getMessage() + "). Check the line, and this machine's disk";
+                "did not finish a request (" + other.getMessage() + "). Check the line, and this host's disk";
         };
         return new IOException(server + " " + why, failure);
     }

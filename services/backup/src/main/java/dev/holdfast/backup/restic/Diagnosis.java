@@ -137,7 +137,7 @@ final class Diagnosis {
 
     private static BackupException noRoomHere(ResticStderr.Line line) {
         return new BackupException(
-                Kind.OTHER, "A disk of this machine is full (" + line + "). Make room there, then try again");
+                Kind.OTHER, "A disk of this host is full (" + line + "). Make room there, then try again");
     }
 
     private String summary() {

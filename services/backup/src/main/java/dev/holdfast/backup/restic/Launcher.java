@@ -152,6 +152,6 @@ final class Launcher {
                 .find(options.program())
                 .orElseThrow(() -> new BackupException(
                         Kind.NOT_SET_UP,
-                        "restic is not installed on this machine. Install 0.14 or newer: apt-get install restic"));
+                        "restic is not installed on this host. Install 0.14 or newer: apt-get install restic"));
     }
 }

@@ -47,7 +47,7 @@ final class Restic {
         } catch (IOException failed) {
             throw new BackupException(
                     Kind.OTHER,
-                    "'restic " + call.command() + "' failed on this machine ("
+                    "'restic " + call.command() + "' failed on this host ("
                             + target.scrubbed(String.valueOf(failed.getMessage()))
                             + "). Check the room and the rights there, and in " + work.root());
         }

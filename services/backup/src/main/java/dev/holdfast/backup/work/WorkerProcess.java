@@ -86,7 +86,7 @@ public final class WorkerProcess {
                 BackupFailure.Kind.OTHER,
                 node,
                 "The proof's process on node " + node + " ended with code " + process.exitValue()
-                        + " and no result. Check whether the machine ran out of memory: journalctl -k");
+                        + " and no result. Check whether the host ran out of memory: journalctl -k");
     }
 
     private void read(Consumer<BackupProgress> progress) {

@@ -59,7 +59,7 @@ final class SecurityEnable extends SetupVerb {
 
     private void close(ClusterConfig config, ClusterFolder folder, Lobby lobby) {
         if (heap != null && config.reach() instanceof Addresses) {
-            throw Failure.badInput("--heap " + heap + ": the nodes run on separate machines and keep their heap. Leave the option out");
+            throw Failure.badInput("--heap " + heap + ": the nodes run on separate hosts and keep their heap. Leave the option out");
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             Nodes nodes = switch (config.reach()) {
@@ -73,7 +73,7 @@ final class SecurityEnable extends SetupVerb {
     private void tighten(ClusterFolder folder, Lobby lobby) {
         try (ClusterAccess access = administratorAccess()) {
             if (!new SettingsReader(access).inForce().areRecordsSigned()) {
-                throw Failure.failed("access control is only partly enabled. Run './holdfast security enable' again on the machine where "
+                throw Failure.failed("access control is only partly enabled. Run './holdfast security enable' again on the host where "
                         + "you started it");
             }
             Tightening.apply(access, folder, config(), lobby::say);

@@ -37,7 +37,7 @@ final class SecurityRenew extends Verb {
         ClusterCertificates.Renewal renewal = new ClusterCertificates(config(), data()).renew(nodes, days);
         return done(
                 "New certificates for " + String.join(", ", renewal.nodes()) + (nodes.isEmpty() ? " and the administrator" : "") + "."
-                        + (renewal.isInPlace() ? "" : "\nNext: copy them to the machines: " + String.join(", ", renewal.folders())),
+                        + (renewal.isInPlace() ? "" : "\nNext: copy them to the hosts: " + String.join(", ", renewal.folders())),
                 Fields.of("nodes", renewal.nodes()).and("administrator", nodes.isEmpty()).and("folders", renewal.folders())
                         .and("days", days));
     }

@@ -50,7 +50,7 @@ final class SecurityRevoke extends AccessVerb {
             shutOut.requireDispensable(node);
             costs().require(log.access(), force.applyTo(Plan.shutOut(node)), "--force", PATIENCE);
             shutOut.machineOf(node);
-            screen().result("The machine of " + node + " is shut out. Next, with a new machine: ./holdfast node replace " + node,
+            screen().result("The host of " + node + " is shut out. Next, with a new host: ./holdfast node replace " + node,
                     Fields.of("node", node).and("shutOut", true));
             return;
         }

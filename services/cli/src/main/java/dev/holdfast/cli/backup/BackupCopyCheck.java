@@ -39,7 +39,7 @@ final class BackupCopyCheck extends BackupCopyVerb {
                 : check.trouble() != null
                         ? "Warning: " + check.trouble() + "."
                         : place + " takes copies, and keeps each for " + keep
-                                + ". A folder has no locks: root on this machine can delete it.";
+                                + ". A folder has no locks: root on this host can delete it.";
         screen().result(
                         text,
                         Fields.of("address", place.address())

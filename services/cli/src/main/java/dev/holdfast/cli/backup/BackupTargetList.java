@@ -33,7 +33,7 @@ final class BackupTargetList extends Verb {
         screen().list(LISTING, installed);
         if (installed.isEmpty()) {
             screen().progress(
-                            "No target is set up on this machine, or this user may not read it. Run: ./holdfast backup target set FILE");
+                            "No target is set up on this host, or this user may not read it. Run: ./holdfast backup target set FILE");
         }
         return ExitCode.OK;
     }

@@ -54,7 +54,7 @@ final class BackupTargetSet extends Verb {
 
     private static String installation(Target target, BackupTargetNodes nodes, List<String> elsewhere) {
         String done = nodes.folders().isEmpty()
-                ? "No node's folder is on this machine."
+                ? "No node's folder is on this host."
                 : "Installed on " + String.join(", ", nodes.names()) + ". A copy of "
                         + TargetFile.path(nodes.folders().getFirst(), target.name()) + " is all that a restore needs.";
         String rest = elsewhere.isEmpty()

@@ -20,9 +20,9 @@ record OldClusterQuestion(boolean confirmed) {
         String danger = "These backups are from the cluster " + PlainText.line(String.join(", ", clusters))
                 + ". Nothing of it answers from here, but it may only be cut off. If it runs again, each guest runs twice.";
         if (!Terminal.isPresent()) {
-            throw Failure.failed(danger + " If its machines are gone for good, add --old-cluster-is-gone");
+            throw Failure.failed(danger + " If its hosts are gone for good, add --old-cluster-is-gone");
         }
-        String answer = System.console().readLine("%s%nAre its machines gone for good? Type 'gone' to go on: ", danger);
+        String answer = System.console().readLine("%s%nAre its hosts gone for good? Type 'gone' to go on: ", danger);
         if (answer == null || !answer.strip().equalsIgnoreCase("gone")) {
             throw Failure.failed("not confirmed. Nothing was restored");
         }

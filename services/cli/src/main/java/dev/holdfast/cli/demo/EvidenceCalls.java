@@ -60,7 +60,7 @@ final class EvidenceCalls {
             MemorySegment timespec = arena.allocate(JAVA_LONG, 2);
             int failed = (int) CLOCK_GETTIME.invokeExact(CLOCK_BOOTTIME, timespec);
             if (failed != 0) {
-                throw new IllegalStateException("this machine has no boot-time clock");
+                throw new IllegalStateException("this host has no boot-time clock");
             }
             return timespec.getAtIndex(JAVA_LONG, 0) * 1_000_000_000L + timespec.getAtIndex(JAVA_LONG, 1);
         } catch (RuntimeException | Error failure) {

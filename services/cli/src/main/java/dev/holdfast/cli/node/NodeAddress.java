@@ -68,7 +68,7 @@ final class NodeAddress extends ChangingVerb {
             List<String> written = Stream.concat(files.setInCluster(node, address).stream(), files.setInNodes(node, address).stream())
                     .map(Path::toString).toList();
             return done(node + " is at " + address + " in " + String.join(", ", written)
-                    + ". If a node runs on this machine, restart it.", fields.and("files", written));
+                    + ". If a node runs on this host, restart it.", fields.and("files", written));
         }
         return operate(change, context -> {
             AddressChange move = new AddressChange(context, node, address);

@@ -70,7 +70,7 @@ final class NodeReload extends Verb {
 
     private static NodeConfig configIn(NodeFolder folder) {
         if (!Files.exists(folder.nodeYaml())) {
-            throw Failure.badInput("no node in " + folder.root() + ". Run the command on the node's machine");
+            throw Failure.badInput("no node in " + folder.root() + ". Run the command on the node's host");
         }
         try {
             return ConfigFile.readNode(folder.nodeYaml());

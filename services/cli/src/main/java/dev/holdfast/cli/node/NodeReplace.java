@@ -41,7 +41,7 @@ final class NodeReplace extends ChangingVerb {
         return operate(administratorAccess(), change, context -> {
             NodeReplacement.Result result = replacement.run(context, plan -> costs().warn(context.access(), plan));
             return done(
-                    result.aside().map(path -> "The old machine's folder was moved to " + path + ".\n").orElse("")
+                    result.aside().map(path -> "The old host's folder was moved to " + path + ".\n").orElse("")
                             + "Next: " + result.next(),
                     Change.fields(result.answer())
                             .and("machine", result.machine())

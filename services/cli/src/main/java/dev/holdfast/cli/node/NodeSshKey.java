@@ -59,12 +59,12 @@ final class NodeSshKey extends Verb {
         String known = key.knownHostsLine(hostKey);
         screen().result(
                 """
-                %s %s. On every other machine add
+                %s %s. On every other host add
 
                 to authorized_keys of the replication account (replication.user in this node's node.yaml):
                 %s
 
-                to the known hosts file of its node (on this machine it is %s):
+                to the known hosts file of its node (on this host it is %s):
                 %s""".formatted(
                         made ? "Made" : "Found", key.privateKey(), authorized, key.knownHosts(), known),
                 Fields.of("keyFile", key.privateKey().toString())

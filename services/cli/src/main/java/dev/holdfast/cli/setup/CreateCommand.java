@@ -47,10 +47,10 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
     public Integer call() {
         requireFolderOfUnit();
         if (!Set.of(3, 5, 7).contains(nodes)) {
-            throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More machines can be invited later");
+            throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More hosts can be invited later");
         }
         NodeHere.find().ifPresent(here -> {
-            throw Failure.badInput("this machine already has node %s of cluster %s. To add a machine: ./holdfast invite"
+            throw Failure.badInput("this host already has node %s of cluster %s. To add a host: ./holdfast invite"
                     .formatted(here.node(), here.cluster().name()));
         });
         Blueprint blueprint =

@@ -102,9 +102,9 @@ public final class InitCommand extends Verb implements TopCommand {
         StringBuilder steps = new StringBuilder();
         for (String node : config.nodes()) {
             steps.append(Wording.hasUnits()
-                    ? ("  %-12s move %s to the machine %s as /var/lib/holdfast/%s and run there: "
+                    ? ("  %-12s move %s to the host %s as /var/lib/holdfast/%s and run there: "
                             + "systemctl enable --now holdfast@%s%n").formatted(node, folder.node(node).root(), config.addressOf(node), node, node)
-                    : "  %-12s move %s to the machine %s and run there: ./holdfast node run FOLDER/%s%n".formatted(
+                    : "  %-12s move %s to the host %s and run there: ./holdfast node run FOLDER/%s%n".formatted(
                             node, folder.node(node).root(), config.addressOf(node), node));
         }
         return steps + "  then         ./holdfast up --data " + folder.root()

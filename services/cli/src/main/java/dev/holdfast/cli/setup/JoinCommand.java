@@ -73,14 +73,14 @@ public final class JoinCommand extends Verb implements TopCommand {
         }
         GuestsWish wish = GuestsWish.of(noGuests, withGuests);
         if (wish != GuestsWish.UNSAID && NodeHere.find().isPresent()) {
-            throw Failure.badInput("this machine has a node already. Whether a node takes guests changes only when its machine is "
+            throw Failure.badInput("this host has a node already. Whether a node takes guests changes only when its host is "
                     + "replaced: see 'Make it a full node' in the manual's nodes.md");
         }
         JoinCode parsed = JoinCode.parse(code.equals(List.of("-")) ? Objects.requireNonNullElse(IO.readln(), "") : String.join("", code));
         Systemd.requireUnit();
         if (ClosingStage.of(UnitFolder.FOLDER) != ClosingStage.NONE) {
-            throw Failure.failed("'./holdfast security enable' was started on this machine. "
-                    + "Run it here again, and run 'join' on the other machines");
+            throw Failure.failed("'./holdfast security enable' was started on this host. "
+                    + "Run it here again, and run 'join' on the other hosts");
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);

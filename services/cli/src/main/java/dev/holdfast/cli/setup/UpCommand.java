@@ -121,7 +121,7 @@ public final class UpCommand extends Verb implements TopCommand {
         if (heap != null) {
             throw Failure.badInput("--heap: the nodes run on separate hosts. Give the option to './holdfast node run' there");
         }
-        screen().progress("the nodes start on their own machines; waiting for " + bootstrap(config));
+        screen().progress("the nodes start on their own hosts; waiting for " + bootstrap(config));
         new BringUp(config, clusterFolder(), screen()::progress).run(timeout);
     }
 
@@ -130,7 +130,7 @@ public final class UpCommand extends Verb implements TopCommand {
         if (!LocalCluster.existsIn(data)) {
             if (!isDataNamed()) {
                 NodeHere.find().ifPresent(node -> {
-                    throw Failure.badInput("this machine runs node " + node.node() + " of cluster " + node.cluster().name()
+                    throw Failure.badInput("this host runs node " + node.node() + " of cluster " + node.cluster().name()
                             + ". Start it with 'systemctl start holdfast@" + node.node() 
                             + "'. For a second cluster on this host, give a folder with --data");
                 });

@@ -75,7 +75,7 @@ class SupportCommandTest {
                         .filter(name -> !name.equals("contents.txt"))
                         .toList())
                 .containsPattern("cluster.journal: .*is down")
-                .containsPattern("c/logs/: .*another machine");
+                .containsPattern("c/logs/: .*another host");
         JsonNode result = new ObjectMapper().readTree(answer.out());
         assertThat(result.get("file").asText()).isEqualTo(zip.toString());
         assertThat(result.get("bytes").asLong()).isEqualTo(Files.size(zip));

@@ -40,7 +40,7 @@ public record Addresses(Map<String, String> byNode) implements Reach {
         InvalidConfig.require(address != null && (isLiteral(address) || HOST.matcher(address).matches()), field, address,
                 "must be an IPv4 address or a host name");
         InvalidConfig.require(!address.startsWith("0."), field, address,
-                "must be the specific address that the other machines use, not a wildcard");
+                "must be the specific address that the other hosts use, not a wildcard");
         InvalidConfig.require(!address.endsWith(ClusterConfig.DOMAIN), field, address,
                 "must not end in " + ClusterConfig.DOMAIN + ": Holdfast generates those names from these addresses");
     }

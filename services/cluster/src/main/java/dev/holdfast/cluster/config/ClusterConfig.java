@@ -235,7 +235,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         return switch (reach) {
             case Net net -> net;
             case Addresses addresses -> throw new IllegalStateException("cluster " + name
-                    + " has no local network: its nodes run on separate machines");
+                    + " has no local network: its nodes run on separate hosts");
         };
     }
 
@@ -262,7 +262,7 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
             before = node.id();
             boolean needsAddress = reach instanceof Addresses;
             InvalidConfig.require(needsAddress == (node.address() != null), field + "." + node.name(), node.address(),
-                    needsAddress ? "must have the address of its machine" : "must have no address: all nodes are on this host");
+                    needsAddress ? "must have the address of its host" : "must have no address: all nodes are on this host");
             if (needsAddress) {
                 Addresses.requireAddress(node.name(), node.address());
             }

@@ -167,7 +167,7 @@ public final class ConfigFile {
     }
 
     private static NonVoter nonVoter(YamlSection fields) {
-        String rule = "must have a name, an id, and an address if it has a machine of its own";
+        String rule = "must have a name, an id, and an address if it has a host of its own";
         fields.require("name", "each " + rule);
         fields.require("id", "each " + rule);
         String name = fields.text("name", null);

@@ -73,7 +73,7 @@ final class ReplicationFields {
         if (!transport.equals("ssh")) {
             fields.refuse(TRANSPORT, transport, "must be tcp or ssh");
         }
-        fields.require(USER, "must name the account that this node uses to log in to the other machines");
+        fields.require(USER, "must name the account that this node uses to log in to the other hosts");
         return Optional.of(new ReplicationConfig.Ssh(
                 fields.text(USER, null), fields.number(PORT, SshSettings.DEFAULT_PORT), path(fields, KEY_FILE), path(fields, KNOWN_HOSTS)));
     }

@@ -41,7 +41,7 @@ interface HostNames {
             return addressesOf(name).stream().findFirst().orElseThrow(() -> new UnknownHostException(name));
         } catch (UnknownHostException unknown) {
             throw new InvalidConfig("addresses." + node, name,
-                    "must resolve to an IPv4 address, but this machine finds none");
+                    "must resolve to an IPv4 address, but this host finds none");
         }
     }
 
@@ -51,11 +51,11 @@ interface HostNames {
         found.forEach((node, address) -> {
             if (someAreElsewhere && address.isLoopbackAddress()) {
                 throw new InvalidConfig("addresses." + node, addresses.byNode().get(node), "resolves to " + address.getHostAddress()
-                        + " on this machine, which other machines cannot reach. It must be the address they use");
+                        + " on this host, which other hosts cannot reach. It must be the address they use");
             }
         });
         if (found.values().stream().map(InetAddress::getHostAddress).distinct().count() < found.size()) {
-            throw new InvalidConfig("addresses", found.values(), "must be different machines");
+            throw new InvalidConfig("addresses", found.values(), "must be different hosts");
         }
     }
 }

@@ -73,7 +73,7 @@ public final class OwnCertificates {
             return false;
         }
         Authority issuer = Authority.among(Files.readString(secrets.issuer()), secrets.signingKey())
-                .orElseThrow(() -> new IOException(secrets.issuer() + " belongs to a different machine than " + secrets.signingKey()));
+                .orElseThrow(() -> new IOException(secrets.issuer() + " belongs to a different host than " + secrets.signingKey()));
         String machine = NodeCertificate.of(own).flatMap(NodeCertificate::machine).orElseThrow();
         // Not from now: a node whose clock is ahead would make certificates that nobody takes yet.
         Instant begin = own.getNotBefore().toInstant();

@@ -102,7 +102,7 @@ class ConfigFileTest {
 
         assertThat(read(added + "nonVoters: [{name: d, id: 4, address: 10.77.0.14}]\n").address()).isEqualTo("10.77.0.14");
         assertThatThrownBy(() -> read(added + "nonVoters: [{name: d, id: 4}]\n"))
-                .hasMessageContaining("must have the address of its machine");
+                .hasMessageContaining("must have the address of its host");
     }
 
     @Test

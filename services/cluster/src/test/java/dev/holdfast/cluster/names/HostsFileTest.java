@@ -57,12 +57,12 @@ class HostsFileTest {
     @Test
     void aNameThatMeansThisMachineOnlyIsRefused() {
         refused(addresses("own.example", "10.77.0.12", "gamma.example"),
-                "addresses.a = 'own.example': resolves to 127.0.1.1 on this machine, which other machines cannot reach");
+                "addresses.a = 'own.example': resolves to 127.0.1.1 on this host, which other hosts cannot reach");
     }
 
     @Test
     void twoNamesOfOneMachineAreRefused() {
-        refused(addresses("alpha.example", "10.77.0.12", "again.example"), "must be different machines");
+        refused(addresses("alpha.example", "10.77.0.12", "again.example"), "must be different hosts");
     }
 
     private void refused(Addresses addresses, String message) {

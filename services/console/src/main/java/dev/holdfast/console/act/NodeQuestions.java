@@ -99,7 +99,7 @@ final class NodeQuestions {
         return new Question(
                 "Is node " + name + " powered off?",
                 facts,
-                "Confirm only if you have seen that the machine has no power. If it is still on, its guests may run "
+                "Confirm only if you have seen that the host has no power. If it is still on, its guests may run "
                         + "twice, and both copies write data.",
                 List.of(),
                 "Node " + name + " is off");

@@ -64,7 +64,7 @@ public record Endpoint(InetSocketAddress address, List<String> names) {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException unknown) {
-            throw Failure.badInput("--listen: the host '" + host + "' is unknown. Give an address of this machine");
+            throw Failure.badInput("--listen: the name '" + host + "' is unknown. Give an address of this host");
         }
     }
 

@@ -65,7 +65,7 @@ public final class Server implements AutoCloseable {
         String address =
                 endpoint.address().getHostString() + ":" + endpoint.address().getPort();
         if (certificate.isEmpty() && !endpoint.isLoopback()) {
-            throw Failure.badInput("--listen " + address + ": other machines can reach this address, and without TLS "
+            throw Failure.badInput("--listen " + address + ": other hosts can reach this address, and without TLS "
                     + "they could read passwords. Add --certificate and --key, or --self-signed");
         }
         Map<String, Object> settings = new HashMap<>();

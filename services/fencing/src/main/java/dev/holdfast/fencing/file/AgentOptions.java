@@ -60,7 +60,7 @@ final class AgentOptions {
         level.options().keySet().forEach(option -> name("options." + option, option, given));
         level.secrets().keySet().forEach(option -> name("secrets." + option, option, given));
         if (!level.outlets().isEmpty() && (!metadata.knows(PLUG) || metadata.knows("port_as_ip"))) {
-            refuse("outlets", null, level.agent() + " switches one machine and has no outlets: remove the field");
+            refuse("outlets", null, level.agent() + " switches one host and has no outlets: remove the field");
         }
     }
 

@@ -105,10 +105,10 @@ class FencingFileTest {
             | options.password: a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {password: NAME}
         apc_snmp | options: {ip: p, plug: 4, community: x} \
             | options.community: a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {community: NAME}
-        ipmilan | options: {ip: p, method: cycle} | options.method: is not allowed: it can report success for a machine that runs
-        virsh | options: {missing_as_off: 1} | options.missing_as_off: is not allowed: it can report success for a machine that runs
-        ipmilan | options: {ip: p, action: reboot} | options.action: is not allowed: it can report success for a machine that runs
-        ipmilan | options: {ip: p, delay: 5} | options.delay: is not allowed: it can report success for a machine that runs
+        ipmilan | options: {ip: p, method: cycle} | options.method: is not allowed: it can report success for a host that runs
+        virsh | options: {missing_as_off: 1} | options.missing_as_off: is not allowed: it can report success for a host that runs
+        ipmilan | options: {ip: p, action: reboot} | options.action: is not allowed: it can report success for a host that runs
+        ipmilan | options: {ip: p, delay: 5} | options.delay: is not allowed: it can report success for a host that runs
         ipmilan | options: {ip: p, password_script: /bin/true} \
             | options.password_script: is not allowed: it would let the settings run a program or write a file on each node
         scsi | name: disk | agent: fence_scsi cuts off storage, not power: the guests would run on
@@ -122,7 +122,7 @@ class FencingFileTest {
         ipmilan | options: {ip: p, ipaddr: q} | options.ipaddr: sets ip a second time: keep one of them
         ipmilan | options: {username: u} | options.ip: is missing: fence_ipmilan needs it
         redfish | options: {ip: p} | options.username: is missing: fence_redfish needs it
-        ipmilan | options: {ip: p}, outlets: [1] | outlets: fence_ipmilan switches one machine and has no outlets: remove the field
+        ipmilan | options: {ip: p}, outlets: [1] | outlets: fence_ipmilan switches one host and has no outlets: remove the field
         apc | options: {ip: p, username: u} | outlets: is missing: fence_apc needs the outlets, or the name of the virtual machine
         ipmilan | options: {ip: p, IP: q} | options.IP: is given twice: keep one of them
         ipmilan | timeout: 5 | timeout '5': must be a whole number and a unit, ms, s, m or h, for example 500ms or 5s

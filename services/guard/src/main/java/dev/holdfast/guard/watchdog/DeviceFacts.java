@@ -74,7 +74,7 @@ public final class DeviceFacts {
             throw new IOException("this user may not write to " + device + ". Run the node as root");
         }
         if (!read("nowayout").equals("0")) {
-            throw new IOException(device + " cannot be stopped, so each stop of the node would reset the machine. "
+            throw new IOException(device + " cannot be stopped, so each stop of the node would reset the host. "
                     + "Load the driver with nowayout=0");
         }
     }

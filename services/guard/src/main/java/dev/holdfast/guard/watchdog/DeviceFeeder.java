@@ -87,7 +87,7 @@ public final class DeviceFeeder {
         driver.keepAlive();
         paused = true;
         log.accept(
-                "test: watchdog " + facts.device() + " is not fed any more, and must reset this machine in " + timeout);
+                "test: watchdog " + facts.device() + " is not fed any more, and must reset this host in " + timeout);
     }
 
     /** The next feed reaches the device again. */
@@ -113,7 +113,7 @@ public final class DeviceFeeder {
             driver.stop();
             log.accept("watchdog " + facts.device() + " is stopped");
         } catch (IOException failed) {
-            log.accept("the watchdog cannot be stopped, and will reset this machine: " + failed.getMessage());
+            log.accept("the watchdog cannot be stopped, and will reset this host: " + failed.getMessage());
         }
     }
 

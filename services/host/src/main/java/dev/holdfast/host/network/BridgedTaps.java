@@ -30,7 +30,7 @@ public final class BridgedTaps {
      */
     public void add(Tap tap) throws IOException {
         Link bridge = Interfaces.link(tap.bridge()).orElseThrow(() -> new IOException(
-                "bridge: this machine has no '" + tap.bridge() + "': make it, or leave this node out with 'nodes'"));
+                "bridge: this host has no '" + tap.bridge() + "': make it, or leave this node out with 'nodes'"));
         remove(tap.name());
         try {
             TapDevice.make(tap.name(), tap.user());

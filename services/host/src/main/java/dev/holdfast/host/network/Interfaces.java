@@ -112,7 +112,7 @@ public final class Interfaces {
 
     private void refuseIfPresent(GuestAddress address) throws IOException {
         if (entries().stream().anyMatch(entry -> Arrays.equals(entry.local(), address.bytes()))) {
-            throw new IOException("address: this machine has " + address.address() + " already, and Holdfast did not add it: "
+            throw new IOException("address: this host has " + address.address() + " already, and Holdfast did not add it: "
                     + "remove it ('ip address show to " + address.address() + "' shows where it is), or give the guest another");
         }
     }
@@ -165,7 +165,7 @@ public final class Interfaces {
     }
 
     private Link usable(String name) throws IOException {
-        Link link = link(name).orElseThrow(() -> new IOException("interface: this machine has no '" + name
+        Link link = link(name).orElseThrow(() -> new IOException("interface: this host has no '" + name
                 + "': create it, or use an existing one ('ip link' lists them)"));
         if (!link.up()) {
             throw new IOException("interface: '" + name + "' is down: bring it up with 'ip link set " + name + " up'");

@@ -57,7 +57,7 @@ public final class NativeCalls {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment timespec = arena.allocate(JAVA_LONG, 2);
             if ((int) CLOCK_GETTIME.invokeExact(clock, timespec) != 0) {
-                throw new IllegalStateException("clock " + clock + " cannot be read on this machine");
+                throw new IllegalStateException("clock " + clock + " cannot be read on this host");
             }
             return timespec.getAtIndex(JAVA_LONG, 0) * NANOS_PER_SECOND + timespec.getAtIndex(JAVA_LONG, 1);
         } catch (Throwable failure) {

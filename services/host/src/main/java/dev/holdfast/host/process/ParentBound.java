@@ -53,7 +53,7 @@ public final class ParentBound {
             wrapped.addAll(account == null ? List.of() : account.options());
             wrapped.addAll(List.of("--pdeathsig", "KILL", "--"));
         } else if (account != null) {
-            throw new IllegalArgumentException("user: cannot be changed here, this machine has no setpriv (util-linux)");
+            throw new IllegalArgumentException("user: cannot be changed here, this host has no setpriv (util-linux)");
         }
         if (ownSession) {
             wrapped.add("setsid");

@@ -109,7 +109,7 @@ final class NamingTrust extends X509ExtendedTrustManager {
                         + (now.isAfter(each.getNotAfter().toInstant())
                                 ? " expired at " + each.getNotAfter().toInstant()
                                 : " is valid only from " + each.getNotBefore().toInstant())
-                        + "; the clock of this machine shows " + now.truncatedTo(ChronoUnit.SECONDS));
+                        + "; the clock of this host shows " + now.truncatedTo(ChronoUnit.SECONDS));
     }
 
     @Override

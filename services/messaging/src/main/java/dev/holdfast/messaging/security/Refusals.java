@@ -30,7 +30,7 @@ final class Refusals {
         }
         return NodeCertificate.of(each).flatMap(named -> {
             if (named.isShutOutBy(list)) {
-                return Optional.of("belongs to a machine that was shut out");
+                return Optional.of("belongs to a host that was shut out");
             }
             boolean signs = each.getBasicConstraints() >= 0;
             return signs && NodeCertificate.of(first).filter(named::maySign).isEmpty()

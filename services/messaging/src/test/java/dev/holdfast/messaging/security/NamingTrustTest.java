@@ -34,10 +34,10 @@ class NamingTrustTest {
     void whoeverRefusesACertificateSaysWhatItTakesForNow() throws Exception {
         assertThat(at("2029-03-02T06:00:00Z"))
                 .startsWith("the certificate of CN=broker,OU=b,O=holdfast expired at 2027-12-23T")
-                .endsWith("; the clock of this machine shows 2029-03-02T06:00:00Z");
+                .endsWith("; the clock of this host shows 2029-03-02T06:00:00Z");
         assertThat(at("1970-01-01T00:00:05Z"))
                 .startsWith("the certificate of CN=broker,OU=b,O=holdfast is valid only from 2026-12-23T")
-                .endsWith("; the clock of this machine shows 1970-01-01T00:00:05Z");
+                .endsWith("; the clock of this host shows 1970-01-01T00:00:05Z");
         assertThat(at("2027-06-01T00:00:00Z")).isEmpty();
     }
 

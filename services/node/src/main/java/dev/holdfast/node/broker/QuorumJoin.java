@@ -81,7 +81,7 @@ public final class QuorumJoin extends ThreadService {
                         .get();
                 LOG.info("this node's controller is a voter of the brokers' quorum now");
             } else if (!voter.get().equals(own)) {
-                LOG.warn("another machine with id {} is a voter of the brokers' quorum: this node runs without a vote",
+                LOG.warn("another host with id {} is a voter of the brokers' quorum: this node runs without a vote",
                         config.id());
             }
             return true;

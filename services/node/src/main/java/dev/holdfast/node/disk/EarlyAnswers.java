@@ -60,7 +60,7 @@ final class EarlyAnswers implements AutoCloseable {
             listening.bind(address);
         } catch (BindException refused) {
             throw new IOException("it cannot listen on " + address.getHostString() + ", port " + address.getPort() + ": "
-                    + refused.getMessage() + ". Does this machine have that address, and is the port free?", refused);
+                    + refused.getMessage() + ". Does this host have that address, and is the port free?", refused);
         }
         EarlyAnswers answers = new EarlyAnswers(node, beats, guard, listening);
         Thread.ofPlatform().daemon().name("early-answers").start(answers::run);

@@ -43,16 +43,16 @@ public record NodePast(String machineId, String disk, Incarnation incarnation, K
     public Verdict against(NodeState onLog, boolean isCut) {
         boolean isReplaced = onLog.replaced() != null && !onLog.replaced().machine().equals(disk);
         if (isReplaced && !DiskId.isOfMachine(onLog.replaced().machine(), machineId)) {
-            return new Verdict.Wait("the machine of this node was replaced by " + onLog.replaced().machine()
+            return new Verdict.Wait("the host of this node was replaced by " + onLog.replaced().machine()
                     + ", and this one is " + disk + ": it must never run the node again. You can still read and save "
                     + "the data on its disk");
         }
         if (isCut) {
             return new Verdict.Wait("the log went back: it lacks " + text(filed) + " of this node, which it had accepted. The other "
-                    + "nodes have an older copy of the log; this machine has the longer one");
+                    + "nodes have an older copy of the log; this host has the longer one");
         }
         if (isReplaced) {
-            return new Verdict.DiskWentBack("this machine has since rejoined as " + onLog.replaced().machine());
+            return new Verdict.DiskWentBack("this host has since rejoined as " + onLog.replaced().machine());
         }
         KnownBeat known = onLog.liveness() == Liveness.ABSENT
                 ? null

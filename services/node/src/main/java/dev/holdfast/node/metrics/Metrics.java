@@ -332,7 +332,7 @@ public final class Metrics implements AutoCloseable {
         ofPool(pool, tags, "size_bytes", "Size of the node's pool.", PoolHealth::sizeBytes);
         ofPool(pool, tags, "used_bytes", "Used space in the node's pool.", PoolHealth::usedBytes);
         ofPool(pool, tags, "errors", "Errors of devices and data since they were cleared.", PoolHealth::errors);
-        ofPool(pool, tags, "scrub_age_seconds", "Time since the last complete scrub, on this machine's wall clock.",
+        ofPool(pool, tags, "scrub_age_seconds", "Time since the last complete scrub, on this host's wall clock.",
                 found -> found.scrubbedAt() == null ? null : seconds(Duration.between(found.scrubbedAt(), now)));
         Map<Tags, Integer> states = new HashMap<>();
         if (pool != null) {

@@ -87,7 +87,7 @@ final class InterfaceWatch implements AutoCloseable {
             }
         } catch (IOException | RuntimeException failed) {
             if (!failing) {
-                LOG.warn("the interfaces of this machine cannot be read: {}", failed.toString());
+                LOG.warn("the interfaces of this host cannot be read: {}", failed.toString());
             }
             failing = true;
             newest = List.of();

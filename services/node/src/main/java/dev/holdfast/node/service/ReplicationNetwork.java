@@ -66,7 +66,7 @@ final class ReplicationNetwork implements AutoCloseable {
             }
             warn(
                     range.isPresent() && found.networks().isEmpty()
-                            ? "this machine has no address in " + range.get()
+                            ? "this host has no address in " + range.get()
                             : "");
             return found;
         } catch (IOException | UncheckedIOException | IllegalArgumentException unreadable) {

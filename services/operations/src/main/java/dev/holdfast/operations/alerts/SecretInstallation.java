@@ -62,7 +62,7 @@ public record SecretInstallation(List<String> here, List<String> elsewhere) {
     /** What was done, and what is left to do. */
     public String text() {
         String done = here.isEmpty()
-                ? "No node's folder is on this machine."
+                ? "No node's folder is on this host."
                 : "Installed " + ReceiversFile.NAME + " on " + String.join(", ", here) + ".";
         return elsewhere.isEmpty()
                 ? done

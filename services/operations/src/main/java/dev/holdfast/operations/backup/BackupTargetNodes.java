@@ -63,7 +63,7 @@ public record BackupTargetNodes(List<NodeFolder> folders) {
         List<Installed> all = installed();
         List<String> names = all.stream().map(Installed::name).distinct().toList();
         if (names.isEmpty()) {
-            throw Failure.badInput("no backup target is set up on this machine, or this user may not read it."
+            throw Failure.badInput("no backup target is set up on this host, or this user may not read it."
                     + " Name its file with --from FILE, or run: ./holdfast backup target set FILE");
         }
         List<Installed> named = all.stream()
@@ -72,7 +72,7 @@ public record BackupTargetNodes(List<NodeFolder> folders) {
         if (named.isEmpty()) {
             throw Failure.badInput((name == null
                             ? "name one of the targets: "
-                            : "no target " + name + " on this machine. Its targets: ")
+                            : "no target " + name + " on this host. Its targets: ")
                     + String.join(", ", names));
         }
         return named.stream()

@@ -71,7 +71,7 @@ final class AlertChecks {
                     node,
                     unusable.getMessage(),
                     "a valid file",
-                    "run './holdfast alerts set FILE' on this machine");
+                    "run './holdfast alerts set FILE' on this host");
         }
     }
 }

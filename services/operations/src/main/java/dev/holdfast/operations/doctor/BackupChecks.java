@@ -61,7 +61,7 @@ final class BackupChecks {
                 .orElseGet(() -> Check.warn(
                         name,
                         where,
-                        program + " is not installed, so this machine " + without,
+                        program + " is not installed, so this host " + without,
                         "installed",
                         "run 'apt-get install " + name + "'"));
     }
@@ -74,7 +74,7 @@ final class BackupChecks {
                     name(node),
                     "the file of target " + target + " is missing",
                     limit,
-                    "run './holdfast backup target set FILE --name " + target + "' on this machine");
+                    "run './holdfast backup target set FILE --name " + target + "' on this host");
         }
         try {
             TargetFile.ofNode(node, target);

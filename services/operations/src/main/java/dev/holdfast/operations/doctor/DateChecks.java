@@ -65,7 +65,7 @@ final class DateChecks {
             Duration apart = Duration.between(most, date);
             Verdict verdict = apart.abs().compareTo(APART) > 0 ? Verdict.FAIL : Verdict.OK;
             checks.add(Check.of(verdict, "date", node, verdict == Verdict.OK ? "same as the other nodes" : told(date, apart),
-                    "within " + Span.of(APART), "set the clock on that machine and turn on time sync: 'timedatectl set-ntp true'"));
+                    "within " + Span.of(APART), "set the clock on that host and turn on time sync: 'timedatectl set-ntp true'"));
         });
         return checks;
     }

@@ -24,7 +24,7 @@ final class DiskChecks {
 
     private static final int ANSWERS_WITHIN_SECONDS = 2;
     private static final String SEE_TO_DISK =
-            "check 'dmesg' and 'smartctl -a'. Replace the disk, or replace the machine with 'node replace'";
+            "check 'dmesg' and 'smartctl -a'. Replace the disk, or replace the host with 'node replace'";
 
     private DiskChecks() {}
 

@@ -217,7 +217,7 @@ public final class Examination {
 
     static Check jdk(int feature) {
         return Check.of(feature == JDK ? Verdict.OK : Verdict.WARN, "jdk", Check.CLUSTER,
-                "the command line and the nodes on this machine use JDK " + feature, String.valueOf(JDK),
+                "the command line and the nodes on this host use JDK " + feature, String.valueOf(JDK),
                 "use JDK " + JDK + ", the version that Holdfast is tested with");
     }
 

@@ -190,7 +190,7 @@ final class LogChecks {
                     "see the node's logs/guard.log. Without a guard it takes no guests, and only 'fence confirm' can fence it");
         }
         return kind.equals("process")
-                ? new Check("guard", node, Verdict.OK, "process; it does not protect a machine that is frozen as a whole and then resumed",
+                ? new Check("guard", node, Verdict.OK, "process; it does not protect a host that is frozen as a whole and then resumed",
                         "a running guard", "never suspend a host. If the host is itself a VM, never pause it")
                 : Check.ok("guard", node, kind, "a running guard");
     }
@@ -228,7 +228,7 @@ final class LogChecks {
                 .map(entry -> rate(entry.getValue()) + " measured by " + entry.getKey())
                 .collect(Collectors.joining(", "));
         return Check.of(verdict, "clock", node, measured, limit,
-                "fencing is unsafe with a larger clock drift. Check the machine's clock source, or raise rho with 'settings set'");
+                "fencing is unsafe with a larger clock drift. Check the host's clock source, or raise rho with 'settings set'");
     }
 
     /** Two clocks that each err by rho may part by twice as much. */

@@ -74,7 +74,7 @@ public final class ReachChecks {
         boolean mayBeBehindSsh = silent.equals(List.of(Ports.REPLICATION)) && !(config.reach() instanceof Net);
         return mayBeBehindSsh
                 ? Check.ok("ports", node, Ports.REPLICATION + " does not answer at " + address
-                        + ": replication uses ssh, or this machine cannot reach the port", limit)
+                        + ": replication uses ssh, or this host cannot reach the port", limit)
                 : Check.fail("ports", node, silent + " do not answer at " + address, limit,
                         "check the node's services and any firewall in between. The node's logs show what it is waiting for");
     }

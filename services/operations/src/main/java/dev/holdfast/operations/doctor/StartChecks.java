@@ -72,7 +72,7 @@ final class StartChecks {
                         .map(file -> Check.note(
                                 "disc",
                                 guest.name(),
-                                file + " is not on this machine: " + guest.name() + " starts here with an empty drive",
+                                file + " is not on this host: " + guest.name() + " starts here with an empty drive",
                                 "copy the image here, or take the disc out of the guest's file")))
                 .toList();
     }

@@ -37,7 +37,7 @@ final class WatchdogCheck {
                     node.name(),
                     device + " is not tested" + softdog,
                     LIMIT,
-                    test + ". It resets the machine once");
+                    test + ". It resets the host once");
         }
         if (!verdict.passed()) {
             return Check.fail(

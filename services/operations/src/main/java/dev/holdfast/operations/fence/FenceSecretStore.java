@@ -19,7 +19,7 @@ public record FenceSecretStore(ClusterConfig config, ClusterFolder folder) {
         Set<String> here = ReceiversFile.onThisMachine(config, folder).keySet();
         if (here.isEmpty()) {
             throw Failure.failed(
-                    "no node's folder is in " + folder.root() + ". Run the command on the machine of each node");
+                    "no node's folder is in " + folder.root() + ". Run the command on the host of each node");
         }
         String value = secret.get();
         FenceSecrets.refusal(value).ifPresent(why -> {

@@ -49,8 +49,8 @@ public record TargetNode(String name, Path volumes, Optional<String> dataset) {
             ClusterFile.read(data);
         }
         if (here.size() != 1) {
-            throw Failure.badInput((here.isEmpty() ? "no node" + (named == null ? "" : " " + named) + " of this machine is in " + data
-                    : "several nodes are in " + data) + ". Run this on the machine that should get the data, and give the node's folder "
+            throw Failure.badInput((here.isEmpty() ? "no node" + (named == null ? "" : " " + named) + " of this host is in " + data
+                    : "several nodes are in " + data) + ". Run this on the host that should get the data, and give the node's folder "
                             + "with --node FOLDER/NODE");
         }
         return ofFolder(here.getFirst());

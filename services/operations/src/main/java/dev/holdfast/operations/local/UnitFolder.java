@@ -25,7 +25,7 @@ public final class UnitFolder {
             return "";
         }
         return Files.isReadable(FOLDER.root())
-                ? ". For a cluster of machines: './holdfast create NAME'"
-                : ". If this machine runs a node, repeat the command as root";
+                ? ". For a cluster of hosts: './holdfast create NAME'"
+                : ". If this host runs a node, repeat the command as root";
     }
 }

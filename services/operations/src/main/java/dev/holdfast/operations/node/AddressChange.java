@@ -70,7 +70,7 @@ public record AddressChange(OperationContext context, String node, String addres
         NodeNames.use(context.config().at(Map.of(node, address)));
         await(() -> servesThere() ? behind(List.of(node)) : Optional.of(node + " does not serve at " + address + " yet"), within,
                 "The new address is recorded in the log. Check routes and firewalls. If " + node + " was off or cut off, run on its "
-                        + "machine: "
+                        + "host: "
                         + "holdfast node address " + node + " " + address + " --local; systemctl restart holdfast@" + node);
     }
 
@@ -96,7 +96,7 @@ public record AddressChange(OperationContext context, String node, String addres
                     + "Try again later");
         }
         if (!isThere) {
-            throw Failure.failed("the machine of " + node + " does not have " + address + ". Add it there beside the old one ('ip address add "
+            throw Failure.failed("the host of " + node + " does not have " + address + ". Add it there beside the old one ('ip address add "
                     + address + "/PREFIX dev INTERFACE', and in its network configuration). Nothing was changed");
         }
     }

@@ -23,7 +23,7 @@ public final class MachineAddress {
             String text = address.getHostAddress();
             boolean allOnLoopback = cluster.voters().stream().allMatch(voter -> cluster.addressOf(voter).startsWith("127."));
             if (address.isMulticastAddress() || address.isLoopbackAddress() && !allOnLoopback) {
-                throw Failure.badInput("address '" + given + "': no other machine reaches " + node + " at " + text + ". Give the address they use");
+                throw Failure.badInput("address '" + given + "': no other host reaches " + node + " at " + text + ". Give the address they use");
             }
             for (String other : cluster.nodes()) {
                 if (!other.equals(node) && List.of(given, text).contains(cluster.addressOf(other))) {
@@ -34,7 +34,7 @@ public final class MachineAddress {
         } catch (InvalidConfig invalid) {
             throw Failure.badInput(invalid.getMessage());
         } catch (UnknownHostException unknown) {
-            throw Failure.badInput("address '" + given + "': the name does not resolve to an IPv4 address on this machine. "
+            throw Failure.badInput("address '" + given + "': the name does not resolve to an IPv4 address on this host. "
                     + "Give the IPv4 address");
         }
     }

@@ -279,7 +279,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
                         + " (" + reason + ")" + (access.user().equals(ClusterSecrets.OPERATOR) ? CLOSED : ""));
             });
             throw Failure.noAnswer("the request may not have been written to " + record.topic() + " (" + cause.getMessage()
-                    + "). The cluster has no quorum, or this machine is cut off. Run './holdfast doctor' to see which nodes answer");
+                    + "). The cluster has no quorum, or this host is cut off. Run './holdfast doctor' to see which nodes answer");
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw Failure.failed("interrupted. The request may or may not have been written");

@@ -282,7 +282,7 @@ public final class InPlace {
         }
         if (!hasNewestHere(guest)) {
             throw Failure.failed(
-                    ("the data of %1$s is on node %2$s, not on %3$s. Run this command on the machine of %2$s, or move the "
+                    ("the data of %1$s is on node %2$s, not on %3$s. Run this command on the host of %2$s, or move the "
                                     + "guest with './holdfast guest switchover %1$s --to %3$s'")
                             .formatted(name, guest.lastWriter().node(), node));
         }

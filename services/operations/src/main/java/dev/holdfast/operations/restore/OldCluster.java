@@ -64,7 +64,7 @@ final class OldCluster {
         if (!alive.isEmpty()) {
             throw Failure.failed(
                     "the old cluster is not gone: " + String.join("; ", alive) + ". A guest must not run in both. "
-                            + "Power the old machines off, or stop what answers there, then run this command again");
+                            + "Power the old hosts off, or stop what answers there, then run this command again");
         }
     }
 

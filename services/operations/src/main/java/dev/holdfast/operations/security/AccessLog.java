@@ -134,7 +134,7 @@ public final class AccessLog {
         if (!behind.isEmpty()) {
             throw Failure.failed("access list " + list.version() + " has not reached " + String.join(", ", behind)
                     + ". Make sure that every node is on and runs this release, then run the command again. "
-                    + "For a lost machine, run './holdfast security revoke --node " + behind.getFirst() + "'");
+                    + "For a lost host, run './holdfast security revoke --node " + behind.getFirst() + "'");
         }
     }
 

@@ -33,7 +33,7 @@ public final class ShutOut {
     /** @throws Failure if the cluster, or this command, could not go on without the node */
     public void requireDispensable(String node) {
         if (log.nodeHere().equals(node)) {
-            throw Failure.badInput("--node " + node + ": that is this machine. Run the command on another one");
+            throw Failure.badInput("--node " + node + ": that is this host. Run the command on another one");
         }
         ClusterState state = new StateReader(log.access()).state();
         if (!state.settings().nodeKeys().containsKey(node)) {
@@ -60,7 +60,7 @@ public final class ShutOut {
         if (key == null) {
             return;
         }
-        log.change("the machine of " + node + " is shut out", list -> list.withShutOut(node, key));
+        log.change("the host of " + node + " is shut out", list -> list.withShutOut(node, key));
         AccessList list = log.read();
         if (list.authorityNodes().contains(node)) {
             log.say("the key of an authority was on " + node + ": that authority is replaced");
@@ -71,7 +71,7 @@ public final class ShutOut {
             log.say("Computers that are not nodes need the new " + log.files().secrets().authority()
                     + ". Change every password that was kept on " + node + ": './holdfast security password USER'");
         }
-        log.say("Keys that were copied to that machine by hand stay valid: see 'When something is stolen' in security.md");
+        log.say("Keys that were copied to that host by hand stay valid: see 'When something is stolen' in security.md");
         if (!list.encryptedCopies()) {
             log.say("Nodes still accept replicas from any sender. To stop that, run './holdfast security enable'");
         }

@@ -67,7 +67,7 @@ public final class ClusterParts {
             }
             addJournal(bundle, export, journal, since);
         } catch (Unanswered down) {
-            progress.accept("The cluster's state cannot be read. Continuing with what this machine has.");
+            progress.accept("The cluster's state cannot be read. Continuing with what this host has.");
             List.of("settings.txt", "replicas.txt", "events.txt", "guests/", JournalSlice.FILE)
                     .forEach(part -> contents.missing(part, down.getMessage()));
             String warning = "WARNING: The guests' specifications could not be read. Their passwords are masked only "

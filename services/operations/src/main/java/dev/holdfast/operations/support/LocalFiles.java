@@ -80,7 +80,7 @@ public final class LocalFiles {
             }
             findLogs(
                     node.logs(),
-                    "Node " + name + " has no logs on this machine. If it runs on another machine, "
+                    "Node " + name + " has no logs on this host. If it runs on another host, "
                             + "run 'holdfast support' there too.");
         }
         if (exists(folder.links())) {

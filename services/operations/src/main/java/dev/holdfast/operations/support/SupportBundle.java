@@ -92,7 +92,7 @@ public record SupportBundle(
         contents.note("Cluster: " + cluster.map(ClusterConfig::name).orElse("unknown") + ", in " + folder.root());
         contents.note("Written: " + scope.now() + " on " + Host.name());
         contents.note("");
-        contents.note("The logs are from this machine only. Each other machine needs its own run.");
+        contents.note("The logs are from this host only. Each other host needs its own run.");
         contents.note("Passwords are masked. Keys, certificates and volumes are not included.");
         contents.note(
                 scope.logs().withGuestLogs()

@@ -19,7 +19,7 @@ class MachineAddressTest {
 
     @Test
     void anAddressThatCannotBeTheNodesIsRefused() {
-        Map.of("localhost", "no other machine reaches d at 127.0.0.1", "10.0.0.2", "belongs to node b",
+        Map.of("localhost", "no other host reaches d at 127.0.0.1", "10.0.0.2", "belongs to node b",
                         "10.0.0.300", "must be an IPv4 address", "fd00::1", "must be an IPv4 address")
                 .forEach((given, why) -> assertThatThrownBy(() -> MachineAddress.of("d", given, cluster("10.0.0."))).hasMessageContaining(why));
     }

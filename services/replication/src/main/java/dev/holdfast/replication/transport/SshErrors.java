@@ -53,7 +53,7 @@ final class SshErrors {
             sentence = "no host key of " + route.alias() + " is in " + settings.knownHosts()
                     + "; add the line that 'node ssh-key' prints there: ";
         } else if (said.contains(KEY_REFUSED)) {
-            sentence = "the machine does not let user " + settings.user() + " in with key " + settings.keyFile()
+            sentence = "the host does not let user " + settings.user() + " in with key " + settings.keyFile()
                     + "; add the line that 'node ssh-key' prints here to the user's authorized_keys there: ";
         } else if (said.contains("administratively prohibited")) {
             sentence = "the line of this node's key in authorized_keys there does not permit " + route.targetText()

@@ -114,7 +114,7 @@ class SshRouteTest {
                 new SshSettings(right.user(), right.port(), sshd.file("stranger"), right.knownHosts());
 
         assertThat(complaint(wrong))
-                .startsWith("the machine does not let user " + right.user() + " in with key " + wrong.keyFile())
+                .startsWith("the host does not let user " + right.user() + " in with key " + wrong.keyFile())
                 .contains("Permission denied");
     }
 
@@ -133,7 +133,7 @@ class SshRouteTest {
 
         String kept = SshErrors.read(new ByteArrayInputStream(said.getBytes(StandardCharsets.UTF_8))).text(WITHIN.toMillis()).orElseThrow();
 
-        assertThat(SshErrors.explain(kept, route(sshd.settings(sshd.port())))).startsWith("the machine does not let user");
+        assertThat(SshErrors.explain(kept, route(sshd.settings(sshd.port())))).startsWith("the host does not let user");
     }
 
     @Test

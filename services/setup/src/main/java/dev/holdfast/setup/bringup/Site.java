@@ -102,7 +102,7 @@ sealed interface Site {
 
         @Override
         public String whereToLook(List<String> nodes) {
-            return ". Check that './holdfast node run' is running on these machines, and that they and this one can reach each other: "
+            return ". Check that './holdfast node run' is running on these hosts, and that they and this one can reach each other: "
                     + nodes.stream().map(node -> node + " at " + config.addressOf(node)).collect(Collectors.joining(", "));
         }
     }

@@ -56,7 +56,7 @@ public final class MachineNodes implements Nodes {
             own = Optional.of(admit(Greeting.of(node), here));
             others.remove(node.node());
         });
-        lobby.say("When the last machine has joined, all nodes and guests restart once.");
+        lobby.say("When the last host has joined, all nodes and guests restart once.");
         lobby.gather(address, others.size(), String.join(", ", others), this::admit);
     }
 

@@ -27,7 +27,7 @@ record AuthorityHere(ClusterFolder folder, ClusterConfig config, Consumer<String
             AccessList list = log.read();
             if (!holdsKey(list)) {
                 progress.accept("The authority's key is " + (list.authorityNode().isEmpty() ? "elsewhere" : "on " + list.authorityNode())
-                        + ". From here a lost machine can be replaced, which makes a new authority. New nodes are invited there.");
+                        + ". From here a lost host can be replaced, which makes a new authority. New nodes are invited there.");
             }
         });
     }

@@ -51,10 +51,10 @@ public final class Creation {
      */
     public String run(Duration within) {
         check(own, false);
-        lobby.say("This machine is node %s of cluster %s: profile %s, volumes in %s.".formatted(
+        lobby.say("This host is node %s of cluster %s: profile %s, volumes in %s.".formatted(
                 own, draft.name(), draft.profile(), draft.dataset().map(name -> "ZFS dataset " + name).orElse("plain directories")));
         int others = draft.voters().size() - 1;
-        lobby.gather(own.address(), others, "the " + others + " other machines", this::admit);
+        lobby.gather(own.address(), others, "the " + others + " other hosts", this::admit);
 
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),

@@ -57,7 +57,7 @@ public final class Enrolment {
         // No code for a cluster that does not answer.
         state();
         authority.warnIfMissing();
-        lobby.gather(address, 1, "the new machine; add --replace NODE if it takes the place of a lost one", this::admit);
+        lobby.gather(address, 1, "the new host; add --replace NODE if it takes the place of a lost one", this::admit);
         Member member = lobby.members().getFirst();
         networks.ifPresent(found -> sayPaths(member, found, address));
         boolean replaces = config.nodes().contains(member.node());
@@ -93,7 +93,7 @@ public final class Enrolment {
         Member member = greeting.kind() == Greeting.Kind.REPLACEMENT ? replacement(greeting, machine) : addition(greeting, machine);
         Path place = folder.node(member.node()).root();
         if (Files.exists(place)) {
-            throw Failure.failed(place + " is in the way on the inviting machine. Move it away");
+            throw Failure.failed(place + " is in the way on the inviting host. Move it away");
         }
         ClusterState state = state();
         boolean isGuestless = greeting.wish().isGuestless(state.settings(), member.node());
@@ -136,13 +136,13 @@ public final class Enrolment {
         String node = ClusterFile.requireNode(config, greeting.node());
         ClusterState state = state();
         if (state.node(node).mayRunWhatItNames()) {
-            throw Failure.failed("--replace " + node + ": that node is not fenced. If its machine is lost, wait until './holdfast status' "
+            throw Failure.failed("--replace " + node + ": that node is not fenced. If its host is lost, wait until './holdfast status' "
                     + "shows that");
         }
         NodeReplacement.requirePossible(state, config, node);
         String address = config.addressOf(node);
         if (!LocalNetwork.resolve(address).equals(LocalNetwork.resolve(greeting.address()))) {
-            throw Failure.failed("--replace %s: that node has the address %s, and this machine has %s. Give it %2$s in /etc/network/interfaces"
+            throw Failure.failed("--replace %s: that node has the address %s, and this host has %s. Give it %2$s in /etc/network/interfaces"
                     .formatted(node, address, greeting.address()));
         }
         return new Member(node, address, machine);

@@ -67,7 +67,7 @@ public record FileBundle(Map<String, String> entries) {
     private static Path place(Path root, String key) {
         Path path = root.resolve(key.substring(1)).normalize();
         if (!path.startsWith(root)) {
-            throw Failure.failed("the other machine sent a file for a place outside " + root);
+            throw Failure.failed("the other host sent a file for a place outside " + root);
         }
         return path;
     }

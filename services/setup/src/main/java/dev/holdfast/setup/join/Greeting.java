@@ -63,7 +63,7 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
 
     static Greeting read(Map<String, String> fields) {
         if (!PROTOCOL.equals(fields.get("protocol")) && !PROTOCOL_WITH_WISH.equals(fields.get("protocol"))) {
-            throw Failure.failed("the two machines have different releases of Holdfast. Install the same package on both");
+            throw Failure.failed("the two hosts have different releases of Holdfast. Install the same package on both");
         }
         return new Greeting(Kind.valueOf(fields.get("kind")), fields.get("node"), fields.get("address"), fields.get("clusterId"),
                 Boolean.parseBoolean(fields.get("running")), GuestsWish.valueOf(fields.getOrDefault("wish", GuestsWish.UNSAID.name())));
@@ -77,7 +77,7 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
     /** The name of its new node. A host name that is taken or unusable gives way to the first free letter. */
     String nameBeside(Collection<String> taken) {
         if (!clusterId.isEmpty()) {
-            throw Failure.failed("this machine has node " + node + " already. To reuse it: " + MachineCheck.reset(node));
+            throw Failure.failed("this host has node " + node + " already. To reuse it: " + MachineCheck.reset(node));
         }
         boolean usable = node.matches("[a-z][a-z0-9-]{0,29}") && !Set.of("links", "security", "localhost").contains(node);
         if (usable && !taken.contains(node)) {

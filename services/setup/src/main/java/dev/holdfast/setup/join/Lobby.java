@@ -99,7 +99,7 @@ public final class Lobby {
             joined.forEach((member, machine) -> machine.end(Step.DONE, Map.of("text", text, "cluster", cluster, "node", member.node())));
             return text;
         } catch (RuntimeException failed) {
-            joined.values().forEach(machine -> machine.end(Step.ABORT, Map.of("text", "the inviting machine says: " + failed.getMessage())));
+            joined.values().forEach(machine -> machine.end(Step.ABORT, Map.of("text", "the inviting host says: " + failed.getMessage())));
             throw failed;
         }
     }

@@ -42,7 +42,7 @@ public final class LocalNetwork {
         }
         Matcher address = Pattern.compile(" inet ([0-9.]+)").matcher(Command.of(command).withErrors().attempt().output().strip());
         if (!address.find()) {
-            throw Failure.badInput("'ip address' shows no IPv4 address of this machine. Name one with --address");
+            throw Failure.badInput("'ip address' shows no IPv4 address of this host. Name one with --address");
         }
         return address.group(1);
     }
@@ -52,7 +52,7 @@ public final class LocalNetwork {
         try {
             return HostNetworks.beside(resolve(address).getHostAddress(), InterfaceList.read());
         } catch (IOException failed) {
-            throw Failure.failed("cannot list the addresses of this machine: " + failed.getMessage(), failed);
+            throw Failure.failed("cannot list the addresses of this host: " + failed.getMessage(), failed);
         }
     }
 
@@ -73,15 +73,15 @@ public final class LocalNetwork {
         InetAddress address = resolve(name);
         if (address.isLoopbackAddress()) {
             throw Failure.badInput("'" + name + "' is the loopback address " + address.getHostAddress()
-                    + ", which no other machine reaches. Choose an --address from: ip -4 -brief address");
+                    + ", which no other host reaches. Choose an --address from: ip -4 -brief address");
         }
         try {
             if (NetworkInterface.getByInetAddress(address) == null) {
-                throw Failure.badInput("this machine does not have the address " + name + ". Set it up in /etc/network/interfaces, "
+                throw Failure.badInput("this host does not have the address " + name + ". Set it up in /etc/network/interfaces, "
                         + "or choose an --address from: ip -4 -brief address");
             }
         } catch (SocketException failed) {
-            throw Failure.failed("cannot list the addresses of this machine: " + failed.getMessage(), failed);
+            throw Failure.failed("cannot list the addresses of this host: " + failed.getMessage(), failed);
         }
         return address;
     }

@@ -57,7 +57,7 @@ final class MachineCheck {
                     + "That cannot be changed later: better make the cluster with --dataset POOL/holdfast");
         }
         watchdog.ifPresent(found -> lines.add(
-                "note: this machine has the watchdog device %s (%s), which resets it if Linux hangs. To use it, add 'watchdog: %1$s' to "
+                "note: this host has the watchdog device %s (%s), which resets it if Linux hangs. To use it, add 'watchdog: %1$s' to "
                         .formatted(found.device(), found.identity()) + "the node's node.yaml, restart the node, and run 'watchdog test'"));
         return lines;
     }

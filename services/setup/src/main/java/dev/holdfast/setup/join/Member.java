@@ -59,7 +59,7 @@ public record Member(String node, String address, Machine machine) {
         Instant before = Instant.now();
         Instant shown = Instant.parse(perform(Step.TELL_TIME, Map.of()).get("time"));
         if (shown.isBefore(before.minus(CLOCKS_APART)) || shown.isAfter(Instant.now().plus(CLOCKS_APART))) {
-            throw Failure.failed("the clock of %s is %s %s that of the inviting machine (limit %s). Run on both: %s".formatted(
+            throw Failure.failed("the clock of %s is %s %s that of the inviting host (limit %s). Run on both: %s".formatted(
                     this, Span.of(Duration.between(before, shown).abs()), shown.isBefore(before) ? "behind" : "ahead of",
                     Span.of(CLOCKS_APART), "apt install systemd-timesyncd && timedatectl set-ntp true"));
         }

@@ -19,7 +19,7 @@ public final class Systemd {
             throw Failure.failed("only root can set up a node. Run the command with sudo");
         }
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
-            throw Failure.failed("systemd does not run on this machine. Without it, use './holdfast init --secure' and './holdfast node run'");
+            throw Failure.failed("systemd does not run on this host. Without it, use './holdfast init --secure' and './holdfast node run'");
         }
         if (!Command.of("systemctl", "cat", "holdfast@.service").withErrors().attempt().succeeded()) {
             throw Failure.failed("the unit holdfast@.service is missing. Install Holdfast's Debian package with apt");

@@ -127,8 +127,8 @@ public final class ForegroundNode {
         try (ClusterLock _ = ClusterLock.ofFolder(folder.root())) {
             new HostBinding(folder).hold();
             if (!isHere(config.address())) {
-                out.println("node " + config.node() + " is waiting for its address: this machine does not have " + config.address()
-                        + ". If it never will, node.yaml is wrong or belongs to another machine");
+                out.println("node " + config.node() + " is waiting for its address: this host does not have " + config.address()
+                        + ". If it never will, node.yaml is wrong or belongs to another host");
             }
             SupervisorSettings settings = withWatchdog(node.prepare(guardAlone), watchdog);
             Log log = new Log(out);

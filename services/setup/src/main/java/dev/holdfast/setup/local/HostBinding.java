@@ -39,7 +39,7 @@ final class HostBinding {
         if (bound.isEmpty()) {
             Files.writeString(file(), own + "\n");
         } else if (!bound.equals(own)) {
-            throw Failure.badInput(folder.root() + " belongs to the machine " + bound + ", but this is " + own + ". "
+            throw Failure.badInput(folder.root() + " belongs to the host " + bound + ", but this is " + own + ". "
                     + "A node must never run twice. If its disk was moved here permanently, remove " + file());
         }
     }

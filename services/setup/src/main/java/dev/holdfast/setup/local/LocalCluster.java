@@ -93,8 +93,8 @@ public final class LocalCluster {
                 yield new LocalCluster(new ClusterFolder(data), config, nodeOptions);
             }
             case Addresses addresses -> throw Failure.badInput("this command works only on a single-host cluster. The nodes of '"
-                    + config.name() + "' run on separate machines " + addresses.byNode()
-                    + ". On the node's machine, use the service or container that runs './holdfast node run'");
+                    + config.name() + "' run on separate hosts " + addresses.byNode()
+                    + ". On the node's host, use the service or container that runs './holdfast node run'");
         };
     }
 

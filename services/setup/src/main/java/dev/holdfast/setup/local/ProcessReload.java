@@ -86,7 +86,7 @@ public record ProcessReload(
 
     private ProcessIdentity requireProcess() {
         if (ProcessFiles.alive(folder.run().resolve("supervisor.pid")).isEmpty()) {
-            throw refused("it does not run on this machine. Start it");
+            throw refused("it does not run on this host. Start it");
         }
         return ProcessFiles.alive(folder.run().resolve("node.pid"))
                 .orElseThrow(() -> refused(

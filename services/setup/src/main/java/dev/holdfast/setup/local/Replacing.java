@@ -42,7 +42,7 @@ public final class Replacing {
                 throw Failure.failed(node + " has running processes on this host: it is not lost");
             }
         } else if (Files.exists(present)) {
-            throw Failure.badInput(present + " already exists. Move it away: the new machine's folder needs this path");
+            throw Failure.badInput(present + " already exists. Move it away: the new host's folder needs this path");
         }
     }
 
@@ -71,7 +71,7 @@ public final class Replacing {
         } catch (ExistingData | InvalidConfig refused) {
             throw Failure.failed(refused.getMessage());
         } catch (IOException | UncheckedIOException failed) {
-            throw Failure.failed("the folder of the new machine cannot be created: " + failed.getMessage()
+            throw Failure.failed("the folder of the new host cannot be created: " + failed.getMessage()
                     + ". Fix that, then run 'node replace' again", failed);
         }
     }

@@ -57,7 +57,7 @@ public final class MachineFolders {
             if (someAreElsewhere
                     && (address.equals("localhost") || Addresses.isLiteral(address) && address.startsWith("127."))) {
                 throw Failure.badInput("--address '" + node + "=" + address
-                        + "': no other machine reaches a loopback address. " + "Give the address that they use");
+                        + "': no other host reaches a loopback address. " + "Give the address that they use");
             }
         });
     }

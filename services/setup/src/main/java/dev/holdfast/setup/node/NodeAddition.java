@@ -37,7 +37,7 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
         if (ownMachines != (address != null)) {
             throw Failure.badInput(
                     ownMachines
-                            ? "--address is missing: the nodes of this cluster run on separate machines"
+                            ? "--address is missing: the nodes of this cluster run on separate hosts"
                             : "--address " + address
                                     + ": all nodes of this cluster are on this host. Leave the option out");
         }
@@ -74,7 +74,7 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
     static String howToStart(ClusterConfig config, String node, Path folder, String address) {
         return config.reach() instanceof Net
                 ? "./holdfast node start " + node
-                : "move " + folder + " to the machine " + address + " and run there: ./holdfast node run FOLDER/"
+                : "move " + folder + " to the host " + address + " and run there: ./holdfast node run FOLDER/"
                         + node;
     }
 

@@ -27,7 +27,7 @@ public record NodeRemoval(Path data, ClusterConfig config, String node) {
     /** @throws Failure if the node is a voter, is unknown, or still runs here */
     public NodeRemoval {
         if (config.isVoter(node)) {
-            throw Failure.badInput(node + " is a voter, and voters cannot be removed. If its machine "
+            throw Failure.badInput(node + " is a voter, and voters cannot be removed. If its host "
                     + "is lost, replace it: './holdfast node replace " + node + "'");
         }
         new Membership(data, config).checkRemoving(ClusterFile.requireNode(config, node));

@@ -135,7 +135,7 @@ public record NodeReplacement(Path data, ClusterConfig config, String node, Gues
                                         SigningKeys.renewed(context.folder().secrets(), node))
                                 : next);
         if (!answer.accepted()) {
-            throw Failure.failed("the new machine is recorded, but its " + (config.secure() ? "key is" : "settings are")
+            throw Failure.failed("the new host is recorded, but its " + (config.secure() ? "key is" : "settings are")
                     + " not: " + answer.text() + ". Run 'node replace' again");
         }
         context.say(answer.text());
@@ -155,7 +155,7 @@ public record NodeReplacement(Path data, ClusterConfig config, String node, Gues
             }
         } catch (ExecutionException | KafkaException failed) {
             throw Failure.failed(
-                    "the new machine is recorded, but the brokers could not remove the old one from their quorum: "
+                    "the new host is recorded, but the brokers could not remove the old one from their quorum: "
                             + failed.getMessage() + ". Run 'node replace' again",
                     failed);
         } catch (InterruptedException ending) {

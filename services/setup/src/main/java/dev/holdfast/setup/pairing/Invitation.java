@@ -70,7 +70,7 @@ public final class Invitation implements AutoCloseable {
             return next;
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            throw Failure.failed("interrupted while waiting for other machines");
+            throw Failure.failed("interrupted while waiting for other hosts");
         }
     }
 

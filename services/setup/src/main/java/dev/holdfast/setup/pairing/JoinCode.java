@@ -37,7 +37,7 @@ public final class JoinCode {
      */
     public static JoinCode parse(String typed) {
         String text = typed.toUpperCase(Locale.ROOT).replaceAll("[\\p{Pd}\\h\\s]", "").replace('O', '0').replaceAll("[IL]", "1");
-        String remedy = " Compare it with the line that the other machine printed";
+        String remedy = " Compare it with the line that the other host printed";
         if (text.length() != LENGTH) {
             throw Failure.badInput("the code has " + text.length() + " characters and must have " + LENGTH + "." + remedy);
         }

@@ -35,7 +35,7 @@ class HostBindingTest {
 
         assertThatThrownBy(() -> on(OTHER).hold())
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("belongs to the machine " + ONE)
+                .hasMessageContaining("belongs to the host " + ONE)
                 .hasMessageContaining("remove " + node.machine().resolve("host"));
     }
 

@@ -96,7 +96,7 @@ final class Login {
                 : secrets.passwordOf(user);
         if (!Files.isReadable(password)) {
             throw Failure.badInput("cannot read the password of " + user + " from " + password
-                    + ". This cluster requires a login. Copy that file from the machine where the cluster was created, or "
+                    + ". This cluster requires a login. Copy that file from the host where the cluster was created, or "
                     + "set your password file in " + PASSWORD_FILE
                     + " and your user name in " + USER);
         }
@@ -120,7 +120,7 @@ final class Login {
     private static void requireAuthority(ClusterSecrets secrets) {
         if (!Files.isReadable(secrets.authority())) {
             throw Failure.badInput(secrets.authority() + " cannot be read. It is needed to verify the brokers. Copy it from "
-                    + "the machine where the cluster was created");
+                    + "the host where the cluster was created");
         }
     }
 
@@ -130,7 +130,7 @@ final class Login {
             Instant end = certificate.getNotAfter().toInstant();
             if (end.isBefore(Instant.now())) {
                 throw Failure.badInput("the certificate of " + certificate.getSubjectX500Principal().getName()
-                        + " expired at " + end + ", and the clock of this machine shows "
+                        + " expired at " + end + ", and the clock of this host shows "
                         + Instant.now().truncatedTo(ChronoUnit.SECONDS)
                         + ". If the clock is right, run './holdfast security renew'. If not, set the clock");
             }

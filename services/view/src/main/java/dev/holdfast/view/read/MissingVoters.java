@@ -50,6 +50,6 @@ public record MissingVoters(int voters, List<String> names, String are) {
                 : Optional.of(names.size() + " of " + voters + " " + are + ": " + String.join(", ", names)
                         + "; nothing is decided before " + (more == 1 ? "one more is on" : more + " more are on")
                         // Whoever is cut off sees the same as whoever is the last one left.
-                        + (are.equals(SILENT) ? ". It is also possible that this machine cannot reach them" : ""));
+                        + (are.equals(SILENT) ? ". It is also possible that this host cannot reach them" : ""));
     }
 }

@@ -19,7 +19,7 @@ class MissingVotersTest {
     @Test
     void whoAsksTheMachinesMayBeCutOffItself() {
         assertThat(new MissingVoters(3, List.of("b", "c"), "do not answer").awaited()).hasValue("2 of 3 do not answer: b, c; "
-                + "nothing is decided before one more is on. It is also possible that this machine cannot reach them");
+                + "nothing is decided before one more is on. It is also possible that this host cannot reach them");
     }
 
     private static MissingVoters missing(int voters, String... names) {
