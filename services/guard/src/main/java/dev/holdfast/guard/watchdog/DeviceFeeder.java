@@ -86,8 +86,7 @@ public final class DeviceFeeder {
     public void pause() throws IOException {
         driver.keepAlive();
         paused = true;
-        log.accept(
-                "test: watchdog " + facts.device() + " is not fed any more, and must reset this host in " + timeout);
+        log.accept("test: watchdog " + facts.device() + " is not fed any more, and must reset this host in " + timeout);
     }
 
     /** The next feed reaches the device again. */

@@ -64,10 +64,7 @@ final class ReplicationNetwork implements AutoCloseable {
                         .filter(address -> !address.equals(usual))
                         .toList());
             }
-            warn(
-                    range.isPresent() && found.networks().isEmpty()
-                            ? "this host has no address in " + range.get()
-                            : "");
+            warn(range.isPresent() && found.networks().isEmpty() ? "this host has no address in " + range.get() : "");
             return found;
         } catch (IOException | UncheckedIOException | IllegalArgumentException unreadable) {
             warn("the last value stays, because: " + unreadable.getMessage());

@@ -70,10 +70,9 @@ public record BackupTargetNodes(List<NodeFolder> folders) {
                 .filter(each -> name == null ? names.size() == 1 : each.name().equalsIgnoreCase(name))
                 .toList();
         if (named.isEmpty()) {
-            throw Failure.badInput((name == null
-                            ? "name one of the targets: "
-                            : "no target " + name + " on this host. Its targets: ")
-                    + String.join(", ", names));
+            throw Failure.badInput(
+                    (name == null ? "name one of the targets: " : "no target " + name + " on this host. Its targets: ")
+                            + String.join(", ", names));
         }
         return named.stream()
                 .map(Installed::target)

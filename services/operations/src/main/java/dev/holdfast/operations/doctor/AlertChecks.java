@@ -67,11 +67,7 @@ final class AlertChecks {
                             "run 'chmod 600 " + file.path() + "'");
         } catch (UnusableReceivers | IOException unusable) {
             return Check.warn(
-                    NAME,
-                    node,
-                    unusable.getMessage(),
-                    "a valid file",
-                    "run './holdfast alerts set FILE' on this host");
+                    NAME, node, unusable.getMessage(), "a valid file", "run './holdfast alerts set FILE' on this host");
         }
     }
 }

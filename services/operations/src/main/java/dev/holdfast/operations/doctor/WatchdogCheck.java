@@ -33,11 +33,7 @@ final class WatchdogCheck {
         WatchdogVerdict verdict = state.verdict();
         if (verdict == null || !verdict.device().equals(device) || node.isOfMachineBefore(verdict.incarnation())) {
             return Check.warn(
-                    NAME,
-                    node.name(),
-                    device + " is not tested" + softdog,
-                    LIMIT,
-                    test + ". It resets the host once");
+                    NAME, node.name(), device + " is not tested" + softdog, LIMIT, test + ". It resets the host once");
         }
         if (!verdict.passed()) {
             return Check.fail(

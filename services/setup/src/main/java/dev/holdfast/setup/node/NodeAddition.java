@@ -74,8 +74,7 @@ public record NodeAddition(ClusterConfig config, String node, String address) {
     static String howToStart(ClusterConfig config, String node, Path folder, String address) {
         return config.reach() instanceof Net
                 ? "./holdfast node start " + node
-                : "move " + folder + " to the host " + address + " and run there: ./holdfast node run FOLDER/"
-                        + node;
+                : "move " + folder + " to the host " + address + " and run there: ./holdfast node run FOLDER/" + node;
     }
 
     private NonVoter nonVoter(ClusterSettings present) {
