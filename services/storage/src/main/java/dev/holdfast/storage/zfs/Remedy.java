@@ -33,6 +33,10 @@ final class Remedy {
      * @param needed features that the stream needs
      */
     String of(ZfsFailed failed, List<String> needed) {
+        // OpenZFS 2.1 says this of every invalid stream, if the receive can be resumed.
+        if (failed.says("kernel modules must be upgraded") && isPlainIntoEncrypted(needed)) {
+            return ALL_OR_NONE;
+        }
         if (failed.saysAny("pool must be upgraded", "unsupported feature", "kernel modules must be upgraded")) {
             return features(needed);
         }
@@ -48,6 +52,19 @@ final class Remedy {
                 ? "; 'zfs rename " + container + "/" + GuestDatasets.REPLICA + " " + pool() + "/" + before()
                         + "' on the receiving node moves the old replica aside; the next transfer is a full one"
                 : "";
+    }
+
+    /** An encrypted dataset takes no embedded blocks. */
+    private boolean isPlainIntoEncrypted(List<String> needed) {
+        if (!needed.contains("embedded_data") || needed.contains("encryption")) {
+            return false;
+        }
+        try {
+            return zfs.run(List.of("zfs", "get", "-H", "-o", "value", "encryption", container)).stream()
+                    .anyMatch(cipher -> !cipher.equals("off"));
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     private String pool() {

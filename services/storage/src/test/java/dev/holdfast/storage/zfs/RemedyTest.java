@@ -17,10 +17,15 @@ class RemedyTest {
 
     private static final String FEATURES = "source\tfeature@extensible_dataset\tactive\tlocal";
 
-    private static String remedy(String reason, List<String> pool, String... needed) {
+    private String encryption = "off";
+
+    private String remedy(String reason, List<String> pool, String... needed) {
         Zfs zfs = new Zfs() {
             @Override
             public List<String> run(List<String> command) {
+                if (String.join(" ", command).equals("zfs get -H -o value encryption tank/volumes/db")) {
+                    return List.of(encryption);
+                }
                 assertThat(command).containsExactly("zpool", "get", "-H", "-p", "all", "tank");
                 return pool;
             }
@@ -55,6 +60,19 @@ class RemedyTest {
     })
     void whereEncryptionDiffersThereIsAWayOut(String reason, String remedy) {
         assertThat(remedy(reason, List.of())).contains(remedy);
+    }
+
+    @Test
+    void whereOpenZfs21BlamesItsModulesEncryptionIsNamedOnlyIfItDiffers() {
+        String reason = "kernel modules must be upgraded to receive this stream.";
+        List<String> pool = List.of(
+                FEATURES, "source\tfeature@embedded_data\tactive\tlocal", "source\tfeature@encryption\tactive\tlocal");
+        assertThat(remedy(reason, pool, "embedded_data")).isEmpty();
+
+        encryption = "aes-256-gcm";
+
+        assertThat(remedy(reason, pool, "embedded_data")).contains("encrypt the datasets of all nodes, or none");
+        assertThat(remedy(reason, pool, "embedded_data", "encryption")).isEmpty();
     }
 
     @Test
