@@ -115,6 +115,12 @@ public final class Store {
         return promotion(Steps.NONE).run(new Promotion.Command(GUEST, epoch, LIFE, Optional.empty()));
     }
 
+    public void promoteOrFail(long epoch) {
+        if (promote(epoch) instanceof Promotion.Outcome.Refused refused) {
+            throw new AssertionError(refused);
+        }
+    }
+
     public Promotion promotion(Steps steps) {
         return new Promotion(driver, new VolumeGate(LIFE, floors, (guest, within) -> true, guest -> Optional.empty(), steps));
     }

@@ -94,7 +94,7 @@ class ZfsChildrenTest {
         target.receiveWhole(stream(owner, Optional.of(second), third));
         Map<String, String> content = FileTrees.describe(owner.live());
 
-        target.promote(2);
+        target.promoteOrFail(2);
         assertThat(FileTrees.describe(target.live())).isEqualTo(content);
         assertThat(content).containsKeys("later/more", "data/other").doesNotContainKeys("log/file", "data/file");
     }
@@ -109,7 +109,7 @@ class ZfsChildrenTest {
 
         target.receiveWhole(stream(owner, Optional.of(first), second));
 
-        target.promote(2);
+        target.promoteOrFail(2);
         assertThat(FileTrees.describe(target.live())).isEqualTo(FileTrees.describe(owner.live()));
         assertThat(FileTrees.describe(target.live())).containsKey("data/later/file");
     }
@@ -136,7 +136,7 @@ class ZfsChildrenTest {
         assertThat(target.driver.retain(Store.GUEST, 1, Set.of())).containsExactly(first.id(), second.id());
         assertThat(Pools.zfs("list", "-H", "-r", "-o", "name", pools.dataset("b", "")))
                 .as("what is left of the child that was in the way").noneMatch(name -> name.contains("/branch-"));
-        target.promote(2);
+        target.promoteOrFail(2);
         assertThat(FileTrees.describe(target.live())).isEqualTo(FileTrees.describe(owner.live()));
         assertThat(FileTrees.describe(target.live())).containsKeys("former/file", "former/more", "data/new");
     }
@@ -146,7 +146,7 @@ class ZfsChildrenTest {
         StoredSnapshot first = owner.snapshot(1, 1);
         target.receiveWhole(stream(owner, Optional.empty(), first));
         fill(owner.live().resolve("data/lost"), 30_000);
-        target.promote(2);
+        target.promoteOrFail(2);
         fill(target.live().resolve("log/wal/since"), 50_000);
         StoredSnapshot next = target.snapshot(2, 1);
         byte[] back = stream(target, Optional.of(first), next);
@@ -165,7 +165,7 @@ class ZfsChildrenTest {
         Map<String, String> content = FileTrees.describe(target.live());
         owner.driver.deleteAside(Store.GUEST, "2-superseded");
         assertThat(owner.driver.asides(Store.GUEST)).isEmpty();
-        owner.promote(3);
+        owner.promoteOrFail(3);
         assertThat(FileTrees.describe(owner.live())).isEqualTo(content);
     }
 
@@ -173,7 +173,7 @@ class ZfsChildrenTest {
     void aLiveThatWroteNothingMoreBecomesTheReplica() throws Exception {
         StoredSnapshot first = owner.snapshot(1, 1);
         target.receiveWhole(stream(owner, Optional.empty(), first));
-        target.promote(2);
+        target.promoteOrFail(2);
         fill(target.live().resolve("data/since"), 50_000);
         StoredSnapshot next = target.snapshot(2, 1);
 
@@ -182,7 +182,7 @@ class ZfsChildrenTest {
         assertThat(owner.driver.hasLive(Store.GUEST)).isFalse();
         assertThat(owner.driver.asides(Store.GUEST)).isEmpty();
         owner.receiveWhole(stream(target, Optional.of(first), next));
-        owner.promote(3);
+        owner.promoteOrFail(3);
         assertThat(FileTrees.describe(owner.live())).isEqualTo(FileTrees.describe(target.live()));
     }
 
@@ -227,7 +227,7 @@ class ZfsChildrenTest {
             assertThat(target.driver.newest(Store.GUEST).map(StoredSnapshot::id)).contains(first.id());
         }
         assertThat(target.driver.asides(Store.GUEST)).as("what arrived in part is nobody's change").isEmpty();
-        target.promote(2);
+        target.promoteOrFail(2);
         assertThat(FileTrees.describe(target.live())).isEqualTo(firstContent);
 
         Store other = pools.open("c");
@@ -237,7 +237,7 @@ class ZfsChildrenTest {
             assertThat(other.driver.newest(Store.GUEST)).isEmpty();
         }
         other.receiveWhole(whole);
-        other.promote(2);
+        other.promoteOrFail(2);
         assertThat(FileTrees.describe(other.live())).isEqualTo(secondContent);
     }
 
@@ -274,7 +274,7 @@ class ZfsChildrenTest {
         if (outcome instanceof ReceiveOutcome.Failed) {
             target.receiveWhole(stream(owner, Optional.of(first), third));
         }
-        target.promote(2);
+        target.promoteOrFail(2);
         assertThat(FileTrees.describe(target.live())).isEqualTo(FileTrees.describe(owner.live()));
     }
 

@@ -284,7 +284,7 @@ class ZfsPowerCutTest {
         String node = "d" + ++turn;
         Store store = pools.open(node);
         store.receiveWhole(full);
-        store.promote(1);
+        store.promoteOrFail(1);
         Files.write(store.live().resolve("late"), new byte[30_000]);
         return node;
     }
