@@ -45,7 +45,7 @@ class VlanMachinesIT {
                 .getLast();
         Command.Result result = Command.of(
                         "../infra/ci/emulated-host",
-                        // With two processors and three machines, the emulated host can end without a word.
+                        // With two processors, KVM can crash the emulated host. See docs/testing.md.
                         "--cpus",
                         "1",
                         "--",
