@@ -36,7 +36,7 @@ public final class AgentInput {
             return Optional.of("an option is a name in small letters and a value of one line");
         }
         if (UNTRUE.contains(name) || ("method".equals(name) && !"onoff".equalsIgnoreCase(value))) {
-            return Optional.of(option + " is not allowed: it can report success for a host that runs");
+            return Optional.of(option + " is not allowed: it can report success for a machine that runs");
         }
         if (LOCAL.contains(name) || name.endsWith("_script") || (name.endsWith("_path") && !"api_path".equals(name))) {
             return Optional.of(option + " is not allowed: it runs a program or writes a file on every node");

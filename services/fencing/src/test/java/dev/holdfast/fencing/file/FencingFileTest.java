@@ -105,10 +105,10 @@ class FencingFileTest {
             | options.password: a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {password: NAME}
         apc_snmp | options: {ip: p, plug: 4, community: x} \
             | options.community: a secret does not belong in this file: 'holdfast fence secret NAME', then secrets: {community: NAME}
-        ipmilan | options: {ip: p, method: cycle} | options.method: is not allowed: it can report success for a host that runs
-        virsh | options: {missing_as_off: 1} | options.missing_as_off: is not allowed: it can report success for a host that runs
-        ipmilan | options: {ip: p, action: reboot} | options.action: is not allowed: it can report success for a host that runs
-        ipmilan | options: {ip: p, delay: 5} | options.delay: is not allowed: it can report success for a host that runs
+        ipmilan | options: {ip: p, method: cycle} | options.method: is not allowed: it can report success for a machine that runs
+        virsh | options: {missing_as_off: 1} | options.missing_as_off: is not allowed: it can report success for a machine that runs
+        ipmilan | options: {ip: p, action: reboot} | options.action: is not allowed: it can report success for a machine that runs
+        ipmilan | options: {ip: p, delay: 5} | options.delay: is not allowed: it can report success for a machine that runs
         ipmilan | options: {ip: p, password_script: /bin/true} \
             | options.password_script: is not allowed: it would let the settings run a program or write a file on each node
         scsi | name: disk | agent: fence_scsi cuts off storage, not power: the guests would run on
