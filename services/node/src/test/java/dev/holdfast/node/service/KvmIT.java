@@ -99,8 +99,6 @@ class KvmIT {
         String shared = nodes.shared().toString();
         List<String> command = new ArrayList<>(
                 List.of("../../infra/ci/emulated-host", "--write", shared, "--cpu", cpu, "--memory", "3072"));
-        // With two processors, KVM can crash the emulated host. See docs/testing.md.
-        command.addAll(List.of("--cpus", "1"));
         Stream.of(network.split("\\s+")).forEach(argument -> command.addAll(List.of("--qemu", argument)));
         command.addAll(List.of(
                 "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
