@@ -22,9 +22,16 @@ import org.junit.jupiter.api.Test;
 class KvmIT {
     private static final String OLDER_PROCESSOR = "EPYC,+svm,+npt,-avx2,-bmi1,-bmi2,-adx,-fma,-f16c";
 
-    /** The arguments are the shared folder, the node, its address and the command. */
+    /**
+     * The arguments are the shared folder, the node, its address and the command. VMs are pinned to processor 1, because one on
+     * processor 0 can crash the emulated host: see docs/testing.md.
+     */
     private static final String ON_HOST = """
             shared=$0 node=$1 address=$2; shift 2
+            qemu=/usr/bin/qemu-system-x86_64
+            mv $qemu $qemu-unpinned
+            printf '%s\\n' '#!/bin/sh' 'exec taskset --cpu-list 1 "$0-unpinned" "$@"' > $qemu
+            chmod 755 $qemu
             ip link add br0 up type bridge forward_delay 0
             for card in /sys/class/net/eth*; do ip link set "${card##*/}" master br0 up; done
             ip address add "$address/24" dev br0
@@ -99,6 +106,7 @@ class KvmIT {
         String shared = nodes.shared().toString();
         List<String> command = new ArrayList<>(
                 List.of("../../infra/ci/emulated-host", "--write", shared, "--cpu", cpu, "--memory", "3072"));
+        command.addAll(List.of("--cpus", "2"));
         Stream.of(network.split("\\s+")).forEach(argument -> command.addAll(List.of("--qemu", argument)));
         command.addAll(List.of(
                 "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
