@@ -7,7 +7,6 @@ import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.host.process.Command;
 import dev.holdfast.qemu.monitor.QemuMessage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,22 +188,11 @@ public final class ProcessorModels {
                 new ArrayList<>(List.of(QemuProgram.require().path().toString()));
         command.addAll(List.of("-no-user-config", "-nodefaults", "-display", "none", "-S", "-qmp", "stdio"));
         command.addAll(options);
-        Path input = Files.createTempFile("holdfast-qmp", null);
-        try {
-            Files.writeString(
-                    input,
-                    "{\"execute\":\"qmp_capabilities\"}\n" + String.join("\n", questions)
-                            + "\n{\"execute\":\"quit\"}\n");
-            Command qemu = Command.of(command)
-                    .with(process -> process.redirectInput(input.toFile()))
-                    .within(ANSWERS_WITHIN);
-            Command.Result said = (withErrors ? qemu.withErrors() : qemu).run();
-            if (said.timedOut()) {
-                throw new IOException("QEMU does not try a processor within " + ANSWERS_WITHIN.toSeconds() + " s");
-            }
-            return said;
-        } finally {
-            Files.delete(input);
+        Command qemu = Command.of(command).within(ANSWERS_WITHIN);
+        Command.Result said = QmpBatch.run(withErrors ? qemu.withErrors() : qemu, questions);
+        if (said.timedOut()) {
+            throw new IOException("QEMU does not try a processor within " + ANSWERS_WITHIN.toSeconds() + " s");
         }
+        return said;
     }
 }
