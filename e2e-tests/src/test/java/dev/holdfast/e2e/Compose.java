@@ -69,7 +69,12 @@ final class Compose {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        assertThat(Waiting.until(condition, PATIENCE, Duration.ofSeconds(1))).as(what).isTrue();
+        boolean happened = Waiting.until(condition, PATIENCE, Duration.ofSeconds(1));
+        if (!happened) {
+            // The containers are removed after the test, and their logs with them.
+            compose("logs", "--no-color", "--timestamps", "--tail", "100");
+        }
+        assertThat(happened).as(what).isTrue();
     }
 
     static Said cli(String... arguments) {
