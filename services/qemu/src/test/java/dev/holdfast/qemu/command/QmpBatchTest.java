@@ -27,6 +27,10 @@ class QmpBatchTest {
 
         Command.Result result = QmpBatch.run(qemu, Collections.nCopies(40, EXPAND_MODEL));
 
-        assertThat(result.output().lines().filter(line -> line.contains("\"props\"")).count()).isEqualTo(40);
+        assertThat(result.output()
+                        .lines()
+                        .filter(line -> line.contains("\"props\""))
+                        .count())
+                .isEqualTo(40);
     }
 }
