@@ -113,6 +113,8 @@ class KvmIT {
         // Checking classes takes minutes there.
         command.addAll(List.of(
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Dholdfast.patience=600"));
+        // A pause of Java that takes 3 s ends the mirror.
+        command.addAll(List.of("-Xlog:async", "-Xlog:gc,safepoint:file=" + shared + "/pauses-" + node + ":utctime"));
         nodes.start(
                 node,
                 command,
