@@ -73,6 +73,7 @@ final class Compose {
         if (!happened) {
             // The containers are removed after the test, and their logs with them.
             compose("logs", "--no-color", "--timestamps", "--tail", "100");
+            run("docker", "inspect", "-f", "{{range .State.Health.Log}}{{.Output}}{{end}}", "holdfast-a", "holdfast-b", "holdfast-c");
         }
         assertThat(happened).as(what).isTrue();
     }
