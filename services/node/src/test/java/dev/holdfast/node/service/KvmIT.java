@@ -23,8 +23,8 @@ class KvmIT {
     private static final String OLDER_PROCESSOR = "EPYC,+svm,+npt,-avx2,-bmi1,-bmi2,-adx,-fma,-f16c";
 
     /**
-     * The arguments are the shared folder, the node, its address and the command. VMs are pinned to processor 1, because one on
-     * processor 0 can crash the emulated host: see docs/testing.md.
+     * The arguments are the shared folder, the node, its address and the command. VMs are pinned to processor 1, and a
+     * paused one exists all the time. Both avoid faults of the emulator: see docs/testing.md.
      */
     private static final String ON_HOST = """
             shared=$0 node=$1 address=$2; shift 2
@@ -32,6 +32,7 @@ class KvmIT {
             mv $qemu $qemu-unpinned
             printf '%s\\n' '#!/bin/sh' 'exec taskset --cpu-list 1 "$0-unpinned" "$@"' > $qemu
             chmod 755 $qemu
+            $qemu -accel kvm -m 16 -nodefaults -display none -S -daemonize
             ip link add br0 up type bridge forward_delay 0
             for card in /sys/class/net/eth*; do ip link set "${card##*/}" master br0 up; done
             ip address add "$address/24" dev br0
