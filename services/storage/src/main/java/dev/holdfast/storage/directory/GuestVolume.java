@@ -76,6 +76,11 @@ final class GuestVolume {
         return remembered.snapshot.equals(snapshot) ? remembered.files : Map.of();
     }
 
+    /** Whether this process has taken a snapshot of it. Under {@link #liveLock}. */
+    boolean hasTakenSnapshot() {
+        return !remembered.snapshot.isEmpty();
+    }
+
     /** Under {@link #liveLock}. */
     void remember(String snapshot, Map<String, LiveFile> files) {
         remembered = new Remembered(snapshot, files);

@@ -85,6 +85,7 @@ final class SnapshotWork {
     private final Reference base;
     private final Snapshot newest;
     private final boolean reflink;
+    private final boolean first;
     private final long mostData;
     private final Steps steps;
     private final ImageWork images;
@@ -126,6 +127,7 @@ final class SnapshotWork {
         this.reference = this.base;
         this.known = Known.unchanged(volume.known(newest == null ? "" : newest.id()));
         this.reflink = reflink && images.since().isEmpty();
+        this.first = !volume.hasTakenSnapshot();
         this.mostData = mostData;
         this.steps = steps;
         this.work = layout.partial("snapshot");
@@ -186,7 +188,9 @@ final class SnapshotWork {
     private void readAhead(Workers workers) throws IOException {
         LiveTree tree = syncedTree();
         long before = Long.MAX_VALUE;
-        for (long left = unread(tree); !reflink && left > SOON_READ && left <= before / 2; left = unread(tree)) {
+        // A new process must load and compile the comparison, which makes even a small volume slow to read.
+        long soonRead = first ? 0 : SOON_READ;
+        for (long left = unread(tree); !reflink && left > soonRead && left <= before / 2; left = unread(tree)) {
             Capture capture = new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
                     .capture(tree, known, workers);
             known = new Known(capture.stable(quiet), capture.changes());
@@ -195,6 +199,7 @@ final class SnapshotWork {
                 draft(capture);
             }
             before = left;
+            soonRead = SOON_READ;
         }
     }
 
