@@ -84,7 +84,7 @@ class HourUnderLoadIT {
     @Test
     @Order(1)
     void theProcessesOfAllNodesAreKilled() {
-        repeat("kill -9 on all nodes", _ -> restarts.kill(outages.nodes()));
+        guests.besideThreeStartingNodes(() -> repeat("kill -9 on all nodes", _ -> restarts.kill(outages.nodes())));
     }
 
     @Test

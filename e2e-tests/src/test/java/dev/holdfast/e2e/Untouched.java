@@ -44,6 +44,8 @@ final class Untouched implements AutoCloseable {
     static final Duration LONGEST_SILENCE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String NICE_OF_NODES = "-10";
+    private static final String NICE_OF_GUESTS = "0";
+    private static final String NICE_OF_TRIPLE_WEIGHT = "-5";
     private static final int ROWS_PER_SECOND = 20;
 
     static {
@@ -185,6 +187,20 @@ final class Untouched implements AutoCloseable {
         return silences;
     }
 
+    /**
+     * For a test that starts all three nodes at once. On a real host a guest competes with one node, and here with three. With three
+     * times its weight, the program gets the share of the processors that it would have there.
+     */
+    void besideThreeStartingNodes(Runnable test) {
+        String owner = cluster.owner();
+        setNice(cluster.database(), owner, NICE_OF_TRIPLE_WEIGHT);
+        try {
+            test.run();
+        } finally {
+            setNice(cluster.database(), owner, NICE_OF_GUESTS);
+        }
+    }
+
     void requireAllRows(String what) {
         clients().forEach(client -> requireAllRows(client, what));
     }
@@ -216,19 +232,22 @@ final class Untouched implements AutoCloseable {
 
     /**
      * An emulated machine needs half a core for these rows. Beside three busy nodes on two cores, Linux leaves it 8 % of one. Its silence
-     * would then measure this host, and not whether its writes wait. The program keeps the weight of a guest.
+     * would then measure this host, and not whether its writes wait.
      */
     private void giveMachineTheWeightOfANode() {
-        if (machine == null) {
-            return;
+        if (machine != null) {
+            setNice(MACHINE, machine().lastWriter().node(), NICE_OF_NODES);
         }
-        for (NodeProcess process : cluster.guestProcesses(machine().lastWriter().node())) {
+    }
+
+    private void setNice(String guest, String node, String nice) {
+        for (NodeProcess process : cluster.guestProcesses(node)) {
             try {
-                if (MACHINE.equals(process.guest())) {
-                    Files.writeString(Path.of("/proc/" + process.pid(), "autogroup"), NICE_OF_NODES);
+                if (guest.equals(process.guest())) {
+                    Files.writeString(Path.of("/proc/" + process.pid(), "autogroup"), nice);
                 }
             } catch (IOException refused) {
-                System.out.println("the machine keeps the weight of a guest: " + refused);
+                System.out.println(guest + " keeps its weight: " + refused);
             }
         }
     }
