@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -48,8 +49,8 @@ final class LogPosition {
         ensureInputs(positions.keySet());
         OffsetAndMetadata committed = positions.get(LOG_PARTITION);
         long start = offset(LOG_PARTITION, OffsetSpec.earliest());
-        long end = offset(LOG_PARTITION, OffsetSpec.latest());
-        boolean valid = committed != null && committed.offset() >= start && committed.offset() <= end;
+        ListOffsetsResultInfo end = ask(LOG_PARTITION, OffsetSpec.latest());
+        boolean valid = committed != null && committed.offset() >= start && !isTruncated(committed, end);
         if (valid) {
             return;
         }
@@ -58,10 +59,20 @@ final class LogPosition {
         } else {
             LOG.error("position on {} is {}, the log holds {} to {}: reading starts at {}. The cluster freezes "
                             + "unless its state ends there",
-                    LOG_PARTITION.topic(), committed == null ? "missing" : committed.offset(), start, end, start);
+                    LOG_PARTITION.topic(), committed == null ? "missing" : committed.offset(), start, end.offset(), start);
         }
         admin.alterStreamsGroupOffsets(
                 DecisionGroup.APPLICATION, Map.of(LOG_PARTITION, new OffsetAndMetadata(start))).all().get();
+    }
+
+    /**
+     * Whether the log has lost records before that position. It can lose them only under a later leader than the one that wrote them.
+     * Any other broker that names an earlier end was cut off, and does not know yet that it leads no more.
+     */
+    static boolean isTruncated(OffsetAndMetadata position, ListOffsetsResultInfo end) {
+        boolean deposed = position.leaderEpoch().isPresent() && end.leaderEpoch().isPresent()
+                && end.leaderEpoch().get() <= position.leaderEpoch().get();
+        return position.offset() > end.offset() && !deposed;
     }
 
     private void ensureInputs(Set<TopicPartition> known) throws ExecutionException, InterruptedException {
@@ -86,6 +97,10 @@ final class LogPosition {
     }
 
     private long offset(TopicPartition partition, OffsetSpec which) throws ExecutionException, InterruptedException {
-        return admin.listOffsets(Map.of(partition, which)).partitionResult(partition).get().offset();
+        return ask(partition, which).offset();
+    }
+
+    private ListOffsetsResultInfo ask(TopicPartition partition, OffsetSpec which) throws ExecutionException, InterruptedException {
+        return admin.listOffsets(Map.of(partition, which)).partitionResult(partition).get();
     }
 }

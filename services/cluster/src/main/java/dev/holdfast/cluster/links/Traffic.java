@@ -8,6 +8,7 @@ import java.util.Locale;
 /** A class of ports that the links can cut alone. */
 public enum Traffic {
     KAFKA(Ports.BROKER, Ports.CONTROLLER),
+    CONTROLLER(Ports.CONTROLLER),
     GUARD(Ports.GUARD),
     REPLICATION(Ports.REPLICATION);
 
@@ -22,8 +23,8 @@ public enum Traffic {
         return Arrays.stream(values())
                 .filter(traffic -> traffic.word().equals(word))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("traffic = '" + word + "': must be kafka, guard or replication"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "traffic = '" + word + "': must be kafka, controller, guard or replication"));
     }
 
     public String word() {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * <pre>
  * cut a b        bytes from a to b are dropped; no new connection between the two, whoever opens it
  * heal a b       bytes from a to b pass again, without delay
- * cut a b guard  as cut, for one class of ports: kafka, guard or replication
+ * cut a b guard  as cut, for one class of ports: kafka, controller, guard or replication
  * heal a b guard as heal, for one class of ports; a delay stays
  * silence a      cut in both directions between a and every other node
  * heal all       everything passes again

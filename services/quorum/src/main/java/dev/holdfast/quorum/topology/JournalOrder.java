@@ -42,6 +42,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
     private final CheckpointPlan checkpoints;
     private ProcessorContext<String, Step> context;
     private Commits commits;
+    private CommittedEntries committed;
     private EntityStore store;
     private ClusterState state;
     private JournalHead head;
@@ -63,6 +64,8 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
         EntityStore.Stored stored = store.load();
         this.state = stored.state();
         this.head = stored.head();
+        this.committed = new CommittedEntries(context);
+        committed.requireRestored(head);
     }
 
     @Override
@@ -80,6 +83,7 @@ final class JournalOrder implements Processor<byte[], byte[], String, Step> {
         store.save(state, next, step.journal().head());
         state = next;
         head = step.journal().head();
+        committed.advanceTo(head);
         commits.after(step);
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.quorum.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.holdfast.audit.check.Audit;
 import dev.holdfast.audit.check.AuditResult;
@@ -15,6 +16,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.Received;
+import dev.holdfast.encoding.StateKey;
 import dev.holdfast.encoding.journal.JournalHead;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.DecisionGroup;
@@ -24,6 +26,7 @@ import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +48,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.junit.jupiter.api.AfterAll;
@@ -69,6 +73,7 @@ class QuorumServiceIT {
 
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
+    private static final String CHANGELOG = DecisionGroup.APPLICATION + "-state-changelog";
     private static final Duration WATCHED = Duration.ofSeconds(30);
     private static final boolean LONG = Boolean.getBoolean("holdfast.long");
     private static final int QUESTIONS = LONG ? 60 : 20;
@@ -122,6 +127,29 @@ class QuorumServiceIT {
             answerOf("no-such-guest");
             awaitStandbys();
         }
+        checkJournal();
+    }
+
+    /** As a broker would serve it that was cut off; {@code DeposedLeaderIT} has such a broker. */
+    @Test
+    void nothingIsDecidedFromAStateThatIsOlderThanThePositions() throws Exception {
+        // Two commits, so that the changelog has two heads.
+        answerOf("no-such-guest");
+        answerOf("no-such-guest");
+        services.values().forEach(service -> assertThat(service.ask("pause")).isEqualTo("true"));
+        List<ProducerRecord<byte[], byte[]>> heads = storedHeads();
+        int entries = values(TopicCatalogue.AUDIT_JOURNAL).size();
+        producer.send(heads.getFirst()).get();
+
+        services.get("a").ask("resume");
+
+        await("a refusal or a new entry", () -> values(TopicCatalogue.AUDIT_JOURNAL).size() > entries
+                || contentOf(folder.resolve("quorum-a.log").toFile()).contains("the restored state is out of date"));
+        assertThat(values(TopicCatalogue.AUDIT_JOURNAL).size()).isEqualTo(entries);
+        producer.send(heads.getLast()).get();
+        answerOf("no-such-guest");
+        services.values().forEach(service -> service.ask("resume"));
+        awaitStandbys();
         checkJournal();
     }
 
@@ -340,13 +368,20 @@ class QuorumServiceIT {
                 .count();
     }
 
+    /** Each head of the journal that the changelog has, ready to be written again. */
+    private List<ProducerRecord<byte[], byte[]>> storedHeads() {
+        return read(CHANGELOG, record -> new ProducerRecord<>(CHANGELOG, record.key(), record.value())).stream()
+                .filter(record -> StateKey.JOURNAL.equals(new String(record.key(), StandardCharsets.UTF_8)))
+                .toList();
+    }
+
     private List<byte[]> values(Topic topic) {
-        return read(topic, record -> record.value());
+        return read(topic.name(), record -> record.value());
     }
 
     private <T> List<T> bodies(Topic topic, Class<T> kind) {
         RecordDecoder decoder = new RecordDecoder(codecs);
-        return read(topic, decoder::decode).stream()
+        return read(topic.name(), decoder::decode).stream()
                 .filter(Received.Message.class::isInstance)
                 .map(received -> ((Received.Message) received).body())
                 .filter(kind::isInstance)
@@ -355,9 +390,9 @@ class QuorumServiceIT {
     }
 
     /** Everything committed on the topic. */
-    private <T> List<T> read(Topic topic, Function<ConsumerRecord<byte[], byte[]>, T> each) {
+    private <T> List<T> read(String topic, Function<ConsumerRecord<byte[], byte[]>, T> each) {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(patient(clients.reader("read")))) {
-            TopicPartition partition = new TopicPartition(topic.name(), 0);
+            TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);
