@@ -67,11 +67,15 @@ class DeposedLeaderIT {
 
     private void giveTaskTo(String node) throws IOException {
         pauseAllBut(node);
+        awaitTaskOn(node);
+        resumeAll();
+    }
+
+    private void awaitTaskOn(String node) {
         cluster.await(
                 node + " decides",
                 Duration.ofMinutes(1),
                 () -> task.status(node).filter(QuorumTask.Status::active).isPresent());
-        resumeAll();
     }
 
     private void cutOffAndGiveTaskBack(String leader) throws IOException {
@@ -82,6 +86,7 @@ class DeposedLeaderIT {
         healAllButTheControllers(leader);
         Waiting.pause(WITHOUT_CONTROLLER);
         cluster.healLinks();
+        awaitTaskOn(leader);
         cluster.awaitCalm();
         resumeAll();
     }

@@ -66,8 +66,8 @@ final class LogPosition {
     }
 
     /**
-     * Whether the log has lost records before that position. It can lose them only under a later leader than the one that wrote them.
-     * Any other broker that names an earlier end was cut off, and does not know yet that it leads no more.
+     * Whether the log has lost records before that position. Kafka truncates a log only under a later leader than the one that wrote
+     * them, and deletes the positions with a topic. Any other broker that names an earlier end is taken for a deposed leader.
      */
     static boolean isTruncated(OffsetAndMetadata position, ListOffsetsResultInfo end) {
         boolean deposed = position.leaderEpoch().isPresent() && end.leaderEpoch().isPresent()

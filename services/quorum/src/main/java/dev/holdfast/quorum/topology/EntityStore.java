@@ -47,9 +47,8 @@ final class EntityStore {
         return new Stored(StateEntities.assemble(entities), head);
     }
 
-    /** Writes what changed. */
+    /** Writes what changed. The head comes last, so a restore that ends early cannot pass {@link CommittedEntries}. */
     void save(ClusterState before, ClusterState after, JournalHead head) {
-        store.put(StateKey.JOURNAL, codec.encode(head));
         StateEntities.changed(before, after).forEach((key, entity) -> {
             if (entity == null) {
                 store.delete(key);
@@ -57,5 +56,6 @@ final class EntityStore {
                 store.put(key, codec.encode(entity));
             }
         });
+        store.put(StateKey.JOURNAL, codec.encode(head));
     }
 }

@@ -133,24 +133,44 @@ class QuorumServiceIT {
     /** As a broker would serve it that was cut off; {@code DeposedLeaderIT} has such a broker. */
     @Test
     void nothingIsDecidedFromAStateThatIsOlderThanThePositions() throws Exception {
-        // Two commits, so that the changelog has two heads.
-        answerOf("no-such-guest");
-        answerOf("no-such-guest");
-        services.values().forEach(service -> assertThat(service.ask("pause")).isEqualTo("true"));
-        List<ProducerRecord<byte[], byte[]>> heads = storedHeads();
-        int entries = values(TopicCatalogue.AUDIT_JOURNAL).size();
-        producer.send(heads.getFirst()).get();
-
-        services.get("a").ask("resume");
-
-        await("a refusal or a new entry", () -> values(TopicCatalogue.AUDIT_JOURNAL).size() > entries
-                || contentOf(folder.resolve("quorum-a.log").toFile()).contains("the restored state is out of date"));
-        assertThat(values(TopicCatalogue.AUDIT_JOURNAL).size()).isEqualTo(entries);
-        producer.send(heads.getLast()).get();
-        answerOf("no-such-guest");
-        services.values().forEach(service -> service.ask("resume"));
+        List<ProducerRecord<byte[], byte[]>> heads = pauseAndReadHeads();
+        try {
+            expectRefusal("a", heads.getFirst());
+            producer.send(heads.getLast()).get();
+            answerOf("no-such-guest");
+        } finally {
+            services.values().forEach(service -> service.ask("resume"));
+        }
         awaitStandbys();
         checkJournal();
+    }
+
+    /** The manual's remedy. Last, because the journal does not replay afterwards. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aStateThatHasLostItsEndIsAcceptedOnceTheGroupIsDeleted() throws Exception {
+        expectRefusal("b", pauseAndReadHeads().getFirst());
+        services.values().forEach(service -> service.ask("resume"));
+        int decisions = values(TopicCatalogue.CLUSTER_EVENTS).size();
+
+        try (Admin admin = Admin.create(patient(clients.admin("test")))) {
+            await("an empty group", () -> isDeleted(admin, DecisionGroup.APPLICATION));
+        }
+
+        answerOf("no-such-guest");
+        await("a freeze", () -> bodies(TopicCatalogue.CLUSTER_EVENTS, Decision.class).stream()
+                .skip(decisions)
+                .anyMatch(decision -> decision.event() instanceof ClusterEvent.ClusterFrozen));
+    }
+
+    /** Resumes that node alone on a state with an old head. It must not have refused one before. */
+    private void expectRefusal(String node, ProducerRecord<byte[], byte[]> oldHead) throws Exception {
+        int entries = values(TopicCatalogue.AUDIT_JOURNAL).size();
+        producer.send(oldHead).get();
+        services.get(node).ask("resume");
+        await("a refusal or a new entry", () -> values(TopicCatalogue.AUDIT_JOURNAL).size() > entries
+                || contentOf(folder.resolve("quorum-" + node + ".log").toFile()).contains("the restored state is out of date"));
+        assertThat(values(TopicCatalogue.AUDIT_JOURNAL).size()).isEqualTo(entries);
     }
 
     @Test
@@ -174,9 +194,9 @@ class QuorumServiceIT {
         checkJournal();
     }
 
-    /** Last, because the cluster stays frozen for a while. */
+    /** Late, because the cluster stays frozen for a while. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void lostPositionsFreezeTheClusterAndExecuteNoCommandAgain() throws Exception {
         answerOf("no-such-guest");
         services.values().forEach(service -> assertThat(service.ask("pause")).isEqualTo("true"));
@@ -353,7 +373,10 @@ class QuorumServiceIT {
     }
 
     private long end(Topic topic) {
-        TopicPartition partition = new TopicPartition(topic.name(), 0);
+        return end(new TopicPartition(topic.name(), 0));
+    }
+
+    private long end(TopicPartition partition) {
         try (Admin admin = Admin.create(patient(clients.admin("test")))) {
             return admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
                     .partitionResult(partition).get().offset();
@@ -369,10 +392,24 @@ class QuorumServiceIT {
     }
 
     /** Each head of the journal that the changelog has, ready to be written again. */
-    private List<ProducerRecord<byte[], byte[]>> storedHeads() {
+    private List<ProducerRecord<byte[], byte[]>> pauseAndReadHeads() throws Exception {
+        // Two commits, so that there are two heads.
+        answerOf("no-such-guest");
+        answerOf("no-such-guest");
+        services.values().forEach(service -> assertThat(service.ask("pause")).isEqualTo("true"));
+        // The last transaction becomes readable a moment after its commit has returned.
+        await("the last commit", () -> isStable(CHANGELOG) && isStable(TopicCatalogue.AUDIT_JOURNAL.name()));
         return read(CHANGELOG, record -> new ProducerRecord<>(CHANGELOG, record.key(), record.value())).stream()
                 .filter(record -> StateKey.JOURNAL.equals(new String(record.key(), StandardCharsets.UTF_8)))
                 .toList();
+    }
+
+    /** Whether no transaction is open on the topic. */
+    private boolean isStable(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(patient(clients.reader("stable")))) {
+            return consumer.endOffsets(List.of(partition)).get(partition) == end(partition);
+        }
     }
 
     private List<byte[]> values(Topic topic) {

@@ -8,6 +8,7 @@ import dev.holdfast.core.event.JournalEntry;
 import dev.holdfast.core.event.JournalEntry.JournalDecision;
 import dev.holdfast.core.event.JournalEntry.JournalInput;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.encoding.StateKey;
 import dev.holdfast.encoding.input.Consumed;
 import dev.holdfast.encoding.input.InputReader;
 import dev.holdfast.encoding.journal.EntityCodec;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.processor.api.MockProcessorContext;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.test.TestRecord;
 import org.junit.jupiter.api.Test;
 
 /** Whoever takes the task over continues from the changelog as if it had been there from the beginning. */
@@ -49,6 +51,22 @@ class RebuiltStateTest {
         }
     }
 
+    @Test
+    void aChangelogThatEndsEarlyLacksTheNewestHead() {
+        try (PlayedCluster cluster = PlayedCluster.started()) {
+            cluster.declare("db");
+
+            assertThat(changelog(cluster).getLast().key()).isEqualTo(StateKey.JOURNAL);
+        }
+    }
+
+    private static List<TestRecord<String, byte[]>> changelog(PlayedCluster cluster) {
+        return cluster.driver.createOutputTopic(
+                        "test-" + QuorumTopology.STORE + "-changelog", new StringDeserializer(),
+                        new ByteArrayDeserializer())
+                .readRecordsToList();
+    }
+
     private static ClusterState fromChangelog(PlayedCluster cluster) {
         KeyValueStore<String, byte[]> store = Stores.keyValueStoreBuilder(
                         Stores.inMemoryKeyValueStore("rebuilt"), Serdes.String(), Serdes.ByteArray())
@@ -56,11 +74,7 @@ class RebuiltStateTest {
                 .build();
         MockProcessorContext<Void, Void> context = new MockProcessorContext<>();
         store.init(context.getStateStoreContext(), store);
-        cluster.driver.createOutputTopic(
-                        "test-" + QuorumTopology.STORE + "-changelog", new StringDeserializer(),
-                        new ByteArrayDeserializer())
-                .readRecordsToList()
-                .forEach(record -> store.put(record.key(), record.value()));
+        changelog(cluster).forEach(record -> store.put(record.key(), record.value()));
         return new EntityStore(store, new EntityCodec(cluster.codecs())).load().state();
     }
 
