@@ -187,10 +187,11 @@ final class SnapshotWork {
     /** Reads while the guest runs, until little is left for the pause or it does not become less. */
     private void readAhead(Workers workers) throws IOException {
         LiveTree tree = syncedTree();
+        if (first && !reflink && unread(tree) <= SOON_READ) {
+            warmUp(tree, workers);
+        }
         long before = Long.MAX_VALUE;
-        // A new process must load and compile the comparison, which makes even a small volume slow to read.
-        long soonRead = first ? 0 : SOON_READ;
-        for (long left = unread(tree); !reflink && left > soonRead && left <= before / 2; left = unread(tree)) {
+        for (long left = unread(tree); !reflink && left > SOON_READ && left <= before / 2; left = unread(tree)) {
             Capture capture = new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
                     .capture(tree, known, workers);
             known = new Known(capture.stable(quiet), capture.changes());
@@ -199,8 +200,17 @@ final class SnapshotWork {
                 draft(capture);
             }
             before = left;
-            soonRead = SOON_READ;
         }
+    }
+
+    /**
+     * A new process must load and compile the comparison, which would lengthen the pause even for a small volume. What this copies is
+     * discarded, so the snapshot needs no more room.
+     */
+    private void warmUp(LiveTree tree, Workers workers) throws IOException {
+        new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none()).capture(tree, known, workers);
+        scratch.close();
+        scratch = nextScratch();
     }
 
     /** Bytes of the files that would have to be read in the pause. */
