@@ -2,6 +2,7 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cli.demo.DatabaseGuest;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -16,6 +17,10 @@ import dev.holdfast.setup.local.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -91,17 +96,12 @@ final class Untouched implements AutoCloseable {
     private final TestCluster cluster;
     private final Client program;
     private final ClientPauses ownPauses = new ClientPauses();
-    /** Null without a machine. */
-    private Client machine;
+    private final Client machine;
 
-    private Untouched(TestCluster cluster) {
+    private Untouched(TestCluster cluster, LoadSettings machineLoad) {
         this.cluster = cluster;
         this.program = new Client(LoadSettings.of(cluster.url(), "run" + System.nanoTime()));
-    }
-
-    /** The cluster's database alone. */
-    static Untouched program(TestCluster cluster) {
-        return new Untouched(cluster);
+        this.machine = new Client(machineLoad);
     }
 
     /** The cluster's database, and a new mirrored machine beside it. */
@@ -115,8 +115,7 @@ final class Untouched implements AutoCloseable {
         new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE)
                 .declare(kind.spec(address, cluster.machines().evidence(), Duration.ofSeconds(10)))
                 .orFailed();
-        Untouched guests = new Untouched(cluster);
-        guests.machine = new Client(kind.load(address, "run" + System.nanoTime()));
+        Untouched guests = new Untouched(cluster, kind.load(address, "run" + System.nanoTime()));
         try {
             guests.awaitProtected();
             return guests;
@@ -137,17 +136,15 @@ final class Untouched implements AutoCloseable {
     }
 
     void awaitMirror() {
-        if (machine != null) {
-            cluster.await(
-                    "the machine answers, and its mirror is in sync",
-                    PATIENCE,
-                    () -> cluster.state()
-                            .map(state -> state.guests().get(MACHINE))
-                            .filter(guest -> guest.completeMirror().isPresent()
-                                    && guest.phase() instanceof GuestPhase.Running running
-                                    && running.answering())
-                            .isPresent());
-        }
+        cluster.await(
+                "the machine answers, and its mirror is in sync",
+                PATIENCE,
+                () -> cluster.state()
+                        .map(state -> state.guests().get(MACHINE))
+                        .filter(guest -> guest.completeMirror().isPresent()
+                                && guest.phase() instanceof GuestPhase.Running running
+                                && running.answering())
+                        .isPresent());
     }
 
     /** Both guests keep their processes and their rows, and neither is silent for over a second. */
@@ -169,6 +166,8 @@ final class Untouched implements AutoCloseable {
 
     /** Only this much: both guests keep their processes, and take rows afterwards. */
     Silences keepProcesses(String what, Runnable fault) {
+        awaitRows(program);
+        checkpointDatabase();
         clients().forEach(this::awaitRows);
         giveMachineTheWeightOfANode();
         Set<ProcessIdentity> before = guestProcesses();
@@ -179,8 +178,7 @@ final class Untouched implements AutoCloseable {
 
         assertThat(before).as("the guests' processes after %s", what).allMatch(ProcessIdentity::isAlive);
         clients().forEach(this::awaitRows);
-        Silences silences = new Silences(
-                program.longestSilence(ownPauses), machine == null ? Duration.ZERO : machine.longestSilence(ownPauses));
+        Silences silences = new Silences(program.longestSilence(ownPauses), machine.longestSilence(ownPauses));
         System.out.printf(
                 "untouched by %s: the program was silent for %d ms at most, the machine for %d ms%n",
                 what, silences.program().toMillis(), silences.machine().toMillis());
@@ -220,7 +218,7 @@ final class Untouched implements AutoCloseable {
     }
 
     private List<Client> clients() {
-        return machine == null ? List.of(program) : List.of(program, machine);
+        return List.of(program, machine);
     }
 
     private Set<ProcessIdentity> guestProcesses() {
@@ -235,8 +233,19 @@ final class Untouched implements AutoCloseable {
      * would then measure this host, and not whether its writes wait.
      */
     private void giveMachineTheWeightOfANode() {
-        if (machine != null) {
-            setNice(MACHINE, machine().lastWriter().node(), NICE_OF_NODES);
+        setNice(MACHINE, machine().lastWriter().node(), NICE_OF_NODES);
+    }
+
+    /**
+     * The database stops for a checkpoint after five minutes of these rows. That takes about 0.07 s alone, and up to 0.4 s beside one busy
+     * node, as on a real host. Beside three nodes and the machine it takes over a second. One made now keeps the next out of a short fault.
+     */
+    private void checkpointDatabase() {
+        try (Connection database = DriverManager.getConnection(cluster.url(), DatabaseGuest.NAME, DatabaseGuest.NAME);
+                Statement statement = database.createStatement()) {
+            statement.execute("CHECKPOINT");
+        } catch (SQLException failed) {
+            throw new AssertionError("the database makes no checkpoint", failed);
         }
     }
 
@@ -275,8 +284,6 @@ final class Untouched implements AutoCloseable {
     public void close() {
         ownPauses.close();
         program.load.close();
-        if (machine != null) {
-            machine.load.close();
-        }
+        machine.load.close();
     }
 }
