@@ -116,21 +116,24 @@ public final class Agent implements AutoCloseable {
         RestartPause pause = new RestartPause();
         while (!stopping) {
             long begun = timer.nanos();
-            boolean lived = false;
+            boolean backsOff = false;
             try {
                 liveOnce();
-                lived = true;
-            } catch (Refused person) {
-                refused = person.getMessage();
+                backsOff = true;
+            } catch (Refused refusal) {
+                refused = refusal.getMessage();
                 LOG.error("This node cannot join the cluster: {}", refused);
-                return;
+                if (!refusal.isProvisional()) {
+                    return;
+                }
+                backsOff = true;
             } catch (IOException | RuntimeException failed) {
                 LOG.info("Not ready to join the cluster, retrying: {}", failed.toString());
             } catch (InterruptedException closed) {
                 return;
             }
             Duration lasted = Duration.ofNanos(timer.nanos() - begun);
-            if (!sleep(lived ? pause.afterEnd(lasted) : pause.afterFailedAttempt(lasted))) {
+            if (!sleep(backsOff ? pause.afterEnd(lasted) : pause.afterFailedAttempt(lasted))) {
                 return;
             }
         }
@@ -156,6 +159,7 @@ public final class Agent implements AutoCloseable {
     private void live(ClusterSettings settings, DecisionNews news) throws Refused, IOException, InterruptedException {
         try (Life next = new Life(around, settings, guards)) {
             next.begin();
+            refused = null;
             news.follow(next);
             life = next;
             next.awaitEnd();

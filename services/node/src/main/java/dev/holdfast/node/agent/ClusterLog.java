@@ -91,21 +91,37 @@ public final class ClusterLog {
      * @throws KafkaException if the log does not answer
      */
     public boolean lacks(String node, KnownBeat beat) {
+        return find(node, beat) != Presence.NOT_MISSING;
+    }
+
+    /** What a broker says of a beat that the log once took. */
+    enum Presence {
+        /** It is there, or its record is deleted or cannot be decoded. */
+        NOT_MISSING,
+        /** The log went back, or the broker is a deposed leader that names an old end. */
+        BEYOND_END,
+        /** Another record has its offset. */
+        OVERWRITTEN
+    }
+
+    Presence find(String node, KnownBeat beat) {
         TopicPartition partition = new TopicPartition(TopicCatalogue.NODE_HEARTBEATS.name(), 0);
         try (Consumer<byte[], byte[]> consumer = clients.reader("beat")) {
             consumer.assign(List.of(partition));
             if (beat.offset() < consumer.beginningOffsets(List.of(partition)).get(partition)) {
-                return false;
+                return Presence.NOT_MISSING;
             }
             if (beat.offset() >= consumer.endOffsets(List.of(partition)).get(partition)) {
-                return true;
+                return Presence.BEYOND_END;
             }
             consumer.seek(partition, beat.offset());
             List<Received> found = new TopicReader(consumer, decoder).poll(SILENCE_IS_NO_ANSWER);
             if (found.isEmpty()) {
                 throw new TimeoutException("cannot read heartbeat " + beat.seq() + " of node " + node + " from the log");
             }
-            return found.getFirst() instanceof Received.Message message && !isThat(message.body(), node, beat);
+            return found.getFirst() instanceof Received.Message message && !isThat(message.body(), node, beat)
+                    ? Presence.OVERWRITTEN
+                    : Presence.NOT_MISSING;
         }
     }
 

@@ -240,13 +240,17 @@ final class Life implements DecisionNews.Listener, AutoCloseable {
     private void requireNewestDisk(IncarnationRule.Filed filed, NodeState known) throws Refused, IOException {
         AgentFacts facts = around.facts();
         NodePast past = NodePast.of(facts.node(), facts.machine(), facts.machineId(), filed);
-        NodePast.Verdict verdict = past.against(
-                known, past.filed() != null && around.log().lacks(facts.node(), past.filed()));
+        ClusterLog.Presence ownBeat = past.filed() == null
+                ? ClusterLog.Presence.NOT_MISSING
+                : around.log().find(facts.node(), past.filed());
+        NodePast.Verdict verdict = past.against(known, ownBeat != ClusterLog.Presence.NOT_MISSING);
         if (verdict instanceof NodePast.Verdict.Sound) {
             verdict = past.against(beatLog.newestOwn().orElse(null));
         }
         switch (verdict) {
             case NodePast.Verdict.Sound _ -> { }
+            case NodePast.Verdict.Wait wait when ownBeat == ClusterLog.Presence.BEYOND_END ->
+                throw Refused.provisional(wait.why());
             case NodePast.Verdict.Wait wait -> throw new Refused(wait.why());
             case NodePast.Verdict.DiskWentBack back -> {
                 JoinAnew.order(facts.machine(), back.why());

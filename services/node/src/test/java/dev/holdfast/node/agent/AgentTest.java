@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.Cause;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
@@ -15,7 +16,10 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.heartbeat.BeatsFile;
+import dev.holdfast.heartbeat.KnownBeats;
 import dev.holdfast.schemas.TopicCatalogue;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +117,33 @@ class AgentTest {
     }
 
     @Test
+    void aNodeThatWasToldAnOldEndOfTheLogJoinsOnceItsHeartbeatIsThere() throws Exception {
+        startWithAHeartbeatBeyondTheEnd();
+
+        node.putHeartbeat("a", new Incarnation(1, 1));
+        timer.resume.release();
+
+        while (!agent.takesGuests()) {
+            node.guard.awaitFeeding();
+        }
+        assertThat(agent.incarnation()).contains("1.2");
+        assertThat(agent.refusal()).isEmpty();
+    }
+
+    @Test
+    void aNodeWaitsForAnOperatorOnceAnotherRecordHasThePlaceOfItsHeartbeat() throws Exception {
+        startWithAHeartbeatBeyondTheEnd();
+
+        node.putHeartbeat("b", new Incarnation(1, 1));
+        timer.resume.release();
+        timer.user.get().join();
+
+        assertThat(agent.refusal().orElseThrow()).contains("the log went back");
+        assertThat(agent.isBroken()).isFalse();
+        assertThat(node.guard.calls).doesNotContain("begin");
+    }
+
+    @Test
     void anAgentWhoseThreadEndsUnaskedIsBroken() throws Exception {
         agent.start();
         timer.pauses.take();
@@ -154,6 +185,18 @@ class AgentTest {
                 .containsOnlyOnce("begin");
         assertThat(node.log.all(Lapsed.class)).extracting(Lapsed::reason).containsOnly(Lapsed.Reason.STOPPED);
         assertThat(agent.isBroken()).isFalse();
+    }
+
+    private void startWithAHeartbeatBeyondTheEnd() throws IOException, InterruptedException {
+        Incarnation first = new Incarnation(1, 1);
+        node.file(TestNode.BOOT, first);
+        new BeatsFile(folder).write(KnownBeats.NONE.with("a", new KnownBeat(first, 1, 0)));
+
+        startWith(TestNode.SETTINGS);
+
+        assertThat(timer.pauses.take()).isEqualTo(ofSeconds(1));
+        assertThat(agent.refusal().orElseThrow()).contains("the log went back");
+        assertThat(node.guard.calls).doesNotContain("begin");
     }
 
     private void startWith(ClusterSettings settings) {
