@@ -237,8 +237,8 @@ final class Untouched implements AutoCloseable {
     }
 
     /**
-     * The database stops for a checkpoint after five minutes of these rows. That takes about 0.07 s alone, and up to 0.4 s beside one busy
-     * node, as on a real host. Beside three nodes and the machine it takes over a second. One made now keeps the next out of a short fault.
+     * The database stops for a checkpoint after five minutes of these rows. Here it competes with three nodes and the machine, so that
+     * pause is longer than on a real host (see docs/benchmarks.md). A checkpoint made now keeps the next one out of a short fault.
      */
     private void checkpointDatabase() {
         try (Connection database = DriverManager.getConnection(cluster.url(), DatabaseGuest.NAME, DatabaseGuest.NAME);
