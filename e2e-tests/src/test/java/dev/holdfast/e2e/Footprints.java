@@ -2,7 +2,6 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.setup.local.NodeProcess.Role;
 import java.io.IOException;
@@ -48,11 +47,11 @@ final class Footprints {
     private final Duration heapInterval;
     private long heapDueAt;
 
-    Footprints(LocalCluster cluster, Duration length) {
+    Footprints(VisibleMachines machines, Duration length) {
         heapInterval = length.dividedBy(HEAP_SAMPLES);
         heapDueAt = System.nanoTime() + heapInterval.toNanos() / 2;
         for (Role role : List.of(Role.SUPERVISOR, Role.GUARD, Role.NODE)) {
-            cluster.nodes().forEach(node -> processes.add(node.process(role)));
+            machines.config().nodes().forEach(node -> processes.add(machines.processes(node, role).getFirst()));
         }
     }
 

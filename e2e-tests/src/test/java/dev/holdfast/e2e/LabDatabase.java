@@ -20,21 +20,22 @@ record LabDatabase(LabMachines lab) {
 
     /** Gives each machine br0 on eth1, at every boot. */
     void makeBridges() {
-        for (String machine : List.of("a", "b", "c", "client")) {
-            lab.write(machine, "/etc/systemd/system/bridge.service", """
-                    [Service]
-                    Type=oneshot
-                    ExecStart=mkdir -p /dev/net
-                    ExecStart=mknod -m 666 /dev/net/tun c 10 200
-                    ExecStart=sh -c 'ip link add br0 address $(cat /sys/class/net/eth1/address) up type bridge'
-                    ExecStart=ip link set eth1 master br0
-                    ExecStart=ip address add %s/24 dev br0
-                    [Install]
-                    WantedBy=multi-user.target
-                    """.formatted(
-                            LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
-            lab.run(machine, "systemctl enable --now bridge");
-        }
+        List.of("a", "b", "c", "client").forEach(this::makeBridge);
+    }
+
+    void makeBridge(String machine) {
+        lab.write(machine, "/etc/systemd/system/bridge.service", """
+                [Service]
+                Type=oneshot
+                ExecStart=mkdir -p /dev/net
+                ExecStart=mknod -m 666 /dev/net/tun c 10 200
+                ExecStart=sh -c 'ip link add br0 address $(cat /sys/class/net/eth1/address) up type bridge'
+                ExecStart=ip link set eth1 master br0
+                ExecStart=ip address add %s/24 dev br0
+                [Install]
+                WantedBy=multi-user.target
+                """.formatted(LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
+        lab.run(machine, "systemctl enable --now bridge");
     }
 
     void add() throws Exception {

@@ -1,5 +1,6 @@
 package dev.holdfast.e2e;
 
+import dev.holdfast.host.process.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,8 @@ final class LabMachines implements AutoCloseable {
 
     /** The package without a Java runtime. */
     static final Path PACKAGE = Path.of("..", "infra", "debian", "target", "holdfast.deb");
+
+    static final Path PACKAGE_WITH_JAVA = PACKAGE.resolveSibling("holdfast_amd64.deb");
 
     static final List<String> VOTERS = List.of("a", "b", "c");
 
@@ -102,6 +105,27 @@ final class LabMachines implements AutoCloseable {
     /** Cuts the power. */
     void off(String machine) {
         control("off", machine);
+    }
+
+    /** Stops all their processes at once. Only {@link #off} may follow. */
+    void freeze(List<String> machines) {
+        control(Stream.concat(Stream.of("freeze"), machines.stream()).toArray(String[]::new));
+    }
+
+    /** From its next boot on, the machine has that folder of this host at the path. */
+    void mount(String machine, Path folder, String path) {
+        control("mount", machine, folder.toString(), path);
+    }
+
+    /** Makes this process the client. It must have a network namespace of its own. */
+    void plugIn() {
+        control("plug");
+    }
+
+    /** Its processes, as this host numbers them. None if it is off. */
+    List<Integer> pids(String machine) {
+        return Command.of("env", "MACHINES=" + folder, SCRIPT.toString(), "pids", machine).attempt()
+                .output().lines().map(Integer::valueOf).toList();
     }
 
     /** Boots it. Enabled units start. */

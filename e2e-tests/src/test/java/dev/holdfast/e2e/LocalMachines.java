@@ -2,6 +2,9 @@ package dev.holdfast.e2e;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.links.LinksClient;
+import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.lab.guest.ShopDatabase;
 import dev.holdfast.setup.bringup.BringUp;
 import dev.holdfast.setup.local.LocalCluster;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** All nodes as processes of this host, with relays for the cables between them. */
-final class LocalMachines implements Machines {
+final class LocalMachines implements VisibleMachines {
 
     static {
         Distribution.use();
@@ -50,7 +53,7 @@ final class LocalMachines implements Machines {
 
     @Override
     public List<String> doubleRuns() throws IOException {
-        return Machines.super.doubleRuns().stream().filter(found -> !(guestsMayHang && found.endsWith("held the lock"))).toList();
+        return VisibleMachines.super.doubleRuns().stream().filter(found -> !(guestsMayHang && found.endsWith("held the lock"))).toList();
     }
 
     @Override
@@ -88,6 +91,31 @@ final class LocalMachines implements Machines {
         links(LinksClient::healAll);
     }
 
+    @Override
+    public void cut(String from, String to) {
+        links(links -> links.cut(from, to));
+    }
+
+    @Override
+    public void cut(String from, String to, Traffic traffic) {
+        links(links -> links.cut(from, to, traffic));
+    }
+
+    @Override
+    public void heal(String from, String to, Traffic traffic) {
+        links(links -> links.heal(from, to, traffic));
+    }
+
+    @Override
+    public List<NodeProcess> processes(String node) {
+        return cluster.node(node).processes();
+    }
+
+    @Override
+    public GuardClient connectToGuard(String node) throws IOException {
+        return GuardClient.connect(cluster.folder().node(node).run(), "test", new GuardListener() {});
+    }
+
     private interface LinksUse {
         void on(LinksClient links) throws IOException;
     }
@@ -97,14 +125,6 @@ final class LocalMachines implements Machines {
             use.on(cluster.links());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
-        }
-    }
-
-    @Override
-    public void signalServices(String node, String signal) {
-        NodeProcess services = cluster.node(node).process(NodeProcess.Role.NODE);
-        if (services != null) {
-            signal(services, signal);
         }
     }
 

@@ -24,6 +24,12 @@ interface Machines extends AutoCloseable {
     /** Power pull; nothing is lost that was acknowledged to a disk. */
     void kill(String... nodes);
 
+    /** Power pull as it really is: the peers see no reset. */
+    default void silenceAndKill(String node) {
+        cutOff(node);
+        kill(node);
+    }
+
     /** Cuts the node off from all others, in both directions; it lives on. */
     void cutOff(String node);
 

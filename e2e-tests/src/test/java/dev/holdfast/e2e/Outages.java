@@ -4,17 +4,15 @@ import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
-import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes Kafka or the guards' port away from nodes on this host, and asks their guards what they make of it. */
+/** Takes Kafka or the guards' port away from nodes, and asks their guards what they make of it. */
 record Outages(TestCluster cluster) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration BETWEEN_RETURNS = Duration.ofSeconds(20);
@@ -29,11 +27,7 @@ record Outages(TestCluster cluster) {
 
     /** One way only. */
     void cut(String from, String to, Traffic traffic) {
-        try {
-            cluster.processes().links().cut(from, to, traffic);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        cluster.visible().cut(from, to, traffic);
     }
 
     void cutOff(String node, Traffic traffic) {
@@ -102,8 +96,7 @@ record Outages(TestCluster cluster) {
     }
 
     private Optional<PromiseStatus> promises(String node) {
-        Path run = cluster.processes().folder().node(node).run();
-        try (GuardClient guard = GuardClient.connect(run, "test", new GuardListener() {})) {
+        try (GuardClient guard = cluster.visible().connectToGuard(node)) {
             return guard.promises() instanceof Answer.Given<PromiseStatus>(PromiseStatus status)
                     ? Optional.of(status)
                     : Optional.empty();

@@ -18,7 +18,7 @@ record PageReader(LabMachines lab) {
     void prepareBareHosts() {
         for (String host : LabMachines.VOTERS) {
             lab.run(host, "rm -rf /usr/lib/jvm /opt/java /opt/jdk* /var/lib/apt/lists/*; ! java -version");
-            lab.copy(LabMachines.PACKAGE.resolveSibling("holdfast_amd64.deb"), host, "holdfast_amd64.deb");
+            lab.copy(LabMachines.PACKAGE_WITH_JAVA, host, "holdfast_amd64.deb");
         }
     }
 

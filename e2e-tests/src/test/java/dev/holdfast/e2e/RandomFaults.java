@@ -6,8 +6,6 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.setup.local.NodeProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,11 +76,7 @@ record RandomFaults(TestCluster cluster, Outages outages, Timing timing) {
     private void swapLinks(String node, String first) {
         outages.cut(node, first, Traffic.GUARD);
         Waiting.pause(timing.silenceUntilFenced().plusSeconds(1));
-        try {
-            cluster.processes().links().heal(node, first, Traffic.GUARD);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        cluster.visible().heal(node, first, Traffic.GUARD);
         outages.others(node).stream()
                 .filter(second -> !second.equals(first))
                 .forEach(second -> outages.cut(node, second, Traffic.GUARD));
@@ -90,17 +84,17 @@ record RandomFaults(TestCluster cluster, Outages outages, Timing timing) {
 
     /** The process may have ended by itself, or be killed by its guard at this moment. */
     void signal(String node, int signal) {
-        NodeProcess services = cluster.processes().node(node).process(NodeProcess.Role.NODE);
-        if (services != null) {
-            NativeCalls.signal(services.identity(), signal);
-        }
+        cluster.visible()
+                .processes(node, NodeProcess.Role.NODE)
+                .forEach(services -> NativeCalls.signal(services.identity(), signal));
     }
 
+    /** Returns once all nodes are back. Their guests may still be starting. */
     void repair() {
         cluster.healLinks();
         outages.nodes().forEach(node -> signal(node, NativeCalls.SIGCONT));
         cluster.bringUp();
-        cluster.awaitCalm();
+        cluster.awaitCalmNodes();
     }
 
     static <T> T pick(List<T> choices, RandomGenerator random) {

@@ -40,6 +40,7 @@ class RandomFaultsIT {
                 long epoch = cluster.epoch();
                 List<String> faults = random.mix(new SplittableRandom(mix));
                 random.repair();
+                cluster.awaitCalm();
                 assertThat(cluster.machines().doubleRuns())
                         .as("double runs in mix %d: %s", mix, faults)
                         .isEmpty();

@@ -1,5 +1,6 @@
 package dev.holdfast.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.holdfast.core.node.Timing;
@@ -20,24 +21,24 @@ import java.util.stream.Stream;
 final class SoakFaults {
 
     /** Long enough for a fence and a start. */
-    private static final Duration LASTS = Timing.FAST.silenceUntilFenced().multipliedBy(2);
+    private static final Duration LASTS = Timing.DEFAULT.silenceUntilFenced().multipliedBy(2);
 
     private static final Duration SHORT_STALL = Duration.ofSeconds(1);
     private static final Duration LONGEST_MOVE = Duration.ofMinutes(5);
 
-    private final MachineUnderLoad machine;
+    private final LabNodes nodes;
     private final SoakGuests guests;
     private final TestCluster cluster;
     private final Outages outages;
     private final RandomFaults faults;
     private final RandomGenerator random;
 
-    SoakFaults(MachineUnderLoad machine, SoakGuests guests, RandomGenerator random) {
-        this.machine = machine;
+    SoakFaults(TestCluster cluster, SoakGuests guests, RandomGenerator random) {
+        this.nodes = (LabNodes) cluster.machines();
         this.guests = guests;
-        this.cluster = machine.cluster();
+        this.cluster = cluster;
         this.outages = new Outages(cluster);
-        this.faults = new RandomFaults(cluster, outages, Timing.FAST);
+        this.faults = new RandomFaults(cluster, outages, Timing.DEFAULT);
         this.random = random;
     }
 
@@ -60,14 +61,14 @@ final class SoakFaults {
         kinds.put("MIX", _ -> System.out.println("the mix was " + faults.mix(random)));
         kinds.put("NODE_CUT_OFF", lasting(cluster::cutOff));
         kinds.put("PAIR_CUT", lasting(node -> cluster.cut(node, other(node))));
-        kinds.put("POWER_CUT", lasting(node -> machine.power().cut(node)));
-        kinds.put("POWER_CUT_OF_TWO", lasting(node -> machine.power().cut(node, other(node))));
-        kinds.put("POWER_CUT_OF_ALL", _ -> machine.power().cut(outages.nodes().toArray(String[]::new)));
+        kinds.put("POWER_CUT", lasting(nodes::cutPower));
+        kinds.put("POWER_CUT_OF_TWO", lasting(node -> nodes.cutPower(node, other(node))));
+        kinds.put("POWER_CUT_OF_ALL", _ -> nodes.cutPower(outages.nodes().toArray(String[]::new)));
         kinds.put("GUARD_KILLED", lasting(node -> kill(node, NodeProcess.Role.GUARD)));
         kinds.put("GUESTS_KILLED", lasting(_ -> kill(nodeWithGuests(), NodeProcess.Role.GUEST)));
-        kinds.put("SERVICES_RELOADED", new Restarts(cluster)::reload);
-        kinds.put("NODE_STOPPED", lasting(node -> cluster.processes().stopNode(node, MachineUnderLoad.PATIENCE)));
-        kinds.put("DISK_HANGS", _ -> machine.power().hangDisk(nodeWithoutGuests(), LASTS));
+        kinds.put("SERVICES_RELOADED", this::reload);
+        kinds.put("NODE_STOPPED", lasting(node -> nodes.systemctl("stop", node)));
+        kinds.put("DISK_HANGS", _ -> nodes.hangDisk(nodeWithoutGuests(), LASTS));
         return kinds;
     }
 
@@ -76,7 +77,7 @@ final class SoakFaults {
      * out (docs/protocol.md, "Stated loss"). Otherwise only a heartbeat may be lost on its way.
      */
     static Duration unheard(String fault) {
-        return List.of("NODE_CUT_OFF", "MIX").contains(fault) ? Timing.FAST.leaseAndWd() : Timing.FAST.beat();
+        return List.of("NODE_CUT_OFF", "MIX").contains(fault) ? Timing.DEFAULT.leaseAndWd() : Timing.DEFAULT.beat();
     }
 
     /** A node that has something to lose. */
@@ -111,10 +112,16 @@ final class SoakFaults {
                 LONGEST_MOVE, () -> cluster.holdfast(0, "guest", "switchover", guest.name(), "--wait"));
     }
 
+    private void reload(String node) {
+        List<NodeProcess> old = nodes.processes(node, NodeProcess.Role.NODE);
+        nodes.systemctl("reload", node);
+        assertThat(nodes.processes(node, NodeProcess.Role.NODE)).isNotEmpty().doesNotContainAnyElementsOf(old);
+    }
+
     private void kill(String node, NodeProcess.Role role) {
-        cluster.processes().node(node).processes().stream()
-                .filter(process -> process.role() == role)
-                .forEach(process -> process.identity().kill());
+        List<NodeProcess> victims = nodes.processes(node, role);
+        assertThat(victims).as("processes of %s in the role %s", node, role).isNotEmpty();
+        victims.forEach(process -> process.identity().kill());
     }
 
     private String nodeWithGuests() {
@@ -123,7 +130,7 @@ final class SoakFaults {
                 .node();
     }
 
-    /** These nodes share a kernel, so a guest that is killed while it waits for its disk would keep its address from the next one. */
+    /** These nodes share a kernel, so a guest that is killed while it waits for its disk would keep its lock from the next one. */
     private String nodeWithoutGuests() {
         List<GuestState> both = List.of(guests.mirrored(), guests.plain());
         return outages.nodes().stream()

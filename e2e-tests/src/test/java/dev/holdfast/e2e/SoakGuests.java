@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.receipt.Receipt;
 import dev.holdfast.audit.receipt.Receipts;
-import dev.holdfast.backup.TestTarget;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.guest.BackupKeep;
 import dev.holdfast.core.guest.BackupPolicy;
+import dev.holdfast.core.guest.GuestNetwork;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineNetwork;
+import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineSpec.Accelerator;
+import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.process.NativeCalls;
@@ -38,8 +43,16 @@ import java.util.function.Predicate;
 /** A mirrored virtual machine and a database with replicas. Both take rows all the time, and are backed up every minute. */
 final class SoakGuests implements AutoCloseable {
 
+    static final String MIRRORED = "soak";
+
+    /** The disk of infra/ci/vm-image gives itself this address, and serves at that port. */
+    private static final String VM_ADDRESS = "10.0.2.15";
+
+    private static final int VM_PORT = 80;
+    private static final String PLAIN_ADDRESS = "10.0.2.100";
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration SNAPSHOTS = Duration.ofSeconds(5);
+    private static final Duration VM_SNAPSHOTS = Duration.ofSeconds(10);
     private static final Duration BACKUPS = Duration.ofMinutes(1);
     private static final Duration PROOFS = Duration.ofMinutes(10);
     /** Each check reads all rows. */
@@ -52,38 +65,62 @@ final class SoakGuests implements AutoCloseable {
             .set(ProbeTiming::failuresBeforeDown, 5)
             .build();
 
+    private static final RestartPolicy ALWAYS_RESTART = RestartPolicy.builder()
+            .set(RestartPolicy::maxRestarts, 100)
+            .set(RestartPolicy::maxBackOff, Duration.ofSeconds(1))
+            .build();
+
     private static final DemoGuest PLAIN = new ShopDatabase();
 
-    private final MachineUnderLoad machine;
     private final TestCluster cluster;
+    private final Operator operator;
+    private final Runnable endWitness;
     private final LoadClient mirrored;
     private final LoadClient plain;
     private final BitSet explained = new BitSet();
 
-    SoakGuests(MachineUnderLoad machine) throws IOException {
-        this.machine = machine;
-        this.cluster = machine.cluster();
-        cluster.keepFromOthers();
-        cluster.load().close();
-        String address = cluster.machines().config().net() + ".100.2";
-        declare(address);
-        this.mirrored = load(DemoGuest.installed("vm").load(cluster.machines().guestAddress(), "soak"));
-        this.plain = load(PLAIN.load(address, "soak"));
+    SoakGuests(TestCluster cluster) throws Exception {
+        this.cluster = cluster;
+        this.operator = new Operator(cluster.access(), "tester", "soak", PATIENCE);
+        DemoGuest vm = DemoGuest.ofKind("vm").orElseThrow().synchronous().named(MIRRORED);
+        this.endWitness = vm.witness(cluster.machines().evidence());
+        addVirtualMachine(vm.spec(VM_ADDRESS, cluster.machines().evidence(), VM_SNAPSHOTS));
+        addDatabase(PLAIN.spec(PLAIN_ADDRESS, cluster.machines().evidence(), SNAPSHOTS));
+        this.mirrored = load("http://" + VM_ADDRESS + ":" + VM_PORT, vm.load(VM_ADDRESS, "soak"));
+        LoadSettings ofPlain = PLAIN.load(PLAIN_ADDRESS, "soak");
+        this.plain = load(ofPlain.url(), ofPlain);
     }
 
-    private void declare(String address) throws IOException {
-        Path target = TestTarget.create().writeFile(cluster.folder().resolve("vault.yaml"));
-        cluster.holdfast(0, "backup", "target", "set", target.toString(), "--force");
-        Operator operator = new Operator(cluster.access(), "tester", "soak", PATIENCE);
-        GuestSpec vm = machine.guest().spec();
+    private void addVirtualMachine(GuestSpec usual) throws Exception {
+        LabMachines lab = ((LabNodes) cluster.machines()).lab();
+        String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image")).strip();
+        lab.copy(Path.of(image), "a", "vm.raw");
+        lab.run("a", "holdfast guest import vm.raw --name %s --bridge br0 --address %s --port %d".formatted(MIRRORED, VM_ADDRESS, VM_PORT));
+        MachineNetwork card = MachineNetwork.builder().set(MachineNetwork::bridge, "br0").build();
+        MachineSpec machine = usual.machine().toBuilder()
+                .set(MachineSpec::network, List.of(card))
+                .set(MachineSpec::accelerator, Accelerator.EMULATED)
+                .set(MachineSpec::cpu, "max")
+                .set(MachineSpec::tpm, true)
+                .build();
+        GuestSpec spec = usual.toBuilder()
+                .set(GuestSpec::machine, machine)
+                .set(GuestSpec::port, VM_PORT)
+                .set(GuestSpec::restart, ALWAYS_RESTART)
+                .build();
+        operator.declare(spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::allowed, List.of("a")))).orFailed();
+        await(MIRRORED, "answers where its disk is", GuestFindings::answers);
         // No proofs: its witness would take their QEMU for a second run.
-        operator.declare(vm.with(GuestSpec::backup, backups(null))).orFailed();
-        GuestSpec database = PLAIN.spec(address, cluster.machines().evidence(), SNAPSHOTS);
-        operator.declare(database.with(
-                                GuestSpec::probe,
-                                ((ProbeSpec.Sql) database.probe()).with(ProbeSpec.Sql::timing, SHARES_TWO_CORES))
-                        .with(GuestSpec::restart, vm.restart())
-                        .with(GuestSpec::backup, backups(PROOFS)))
+        operator.declare(spec.with(GuestSpec::backup, backups(null))).orFailed();
+    }
+
+    private void addDatabase(GuestSpec usual) {
+        operator.declare(usual.toBuilder()
+                        .set(GuestSpec::network, new GuestNetwork("br0", 24))
+                        .set(GuestSpec::probe, ((ProbeSpec.Sql) usual.probe()).with(ProbeSpec.Sql::timing, SHARES_TWO_CORES))
+                        .set(GuestSpec::restart, ALWAYS_RESTART)
+                        .set(GuestSpec::backup, backups(PROOFS))
+                        .build())
                 .orFailed();
     }
 
@@ -91,10 +128,10 @@ final class SoakGuests implements AutoCloseable {
         return new BackupPolicy("vault", BACKUPS, BackupKeep.DEFAULT, proofs, null, null);
     }
 
-    private static LoadClient load(LoadSettings usual) {
+    private static LoadClient load(String url, LoadSettings usual) {
         return LoadClient.start(
                 new LoadSettings(
-                        usual.url(),
+                        url,
                         usual.user(),
                         usual.password(),
                         usual.run(),
@@ -108,7 +145,7 @@ final class SoakGuests implements AutoCloseable {
 
     GuestState mirrored() {
         return await(
-                machine.name(), "has a mirror", guest -> guest.completeMirror().isPresent());
+                MIRRORED, "has a mirror", guest -> guest.completeMirror().isPresent());
     }
 
     GuestState plain() {
@@ -117,8 +154,7 @@ final class SoakGuests implements AutoCloseable {
 
     /** Waits until all nodes are back, and both guests have all their copies and take rows. */
     void awaitProtected() {
-        await(machine.name(), "answers", GuestFindings::answers);
-        machine.awaitProtected();
+        await(MIRRORED, "answers, and has a mirror in sync and two replicas", guest -> isReplicated(guest) && isMirrored(guest));
         await(PLAIN.name(), "answers, and has two replicas", SoakGuests::isReplicated);
         new Outages(cluster).awaitPromises();
         for (LoadClient client : List.of(mirrored, plain)) {
@@ -127,11 +163,15 @@ final class SoakGuests implements AutoCloseable {
         }
     }
 
+    private static boolean isMirrored(GuestState guest) {
+        return guest.completeMirror().isPresent() && guest.openMigration().isEmpty() && guest.liveCopies().size() == 1;
+    }
+
     private static boolean isReplicated(GuestState guest) {
         return GuestFindings.answers(guest)
                 && guest.outage() == null
                 && guest.move() == null
-                && MachineUnderLoad.NODES.stream()
+                && LabMachines.VOTERS.stream()
                         .filter(node -> !guest.mayRunOn(node))
                         .map(guest.replicas()::get)
                         .allMatch(copy -> copy != null
@@ -203,7 +243,7 @@ final class SoakGuests implements AutoCloseable {
 
     /** Both guests get one more backup, and the database's passes its proof. No proof has failed. */
     void requireBackups() {
-        for (String guest : List.of(machine.name(), PLAIN.name())) {
+        for (String guest : List.of(MIRRORED, PLAIN.name())) {
             cluster.holdfast(0, "backup", "now", guest, "--wait", "10m");
         }
         cluster.holdfast(0, "backup", "prove", PLAIN.name(), "--wait", "10m");
@@ -219,12 +259,12 @@ final class SoakGuests implements AutoCloseable {
                                 && !receipt.from().node().equals(receipt.to().node()))
                         .map(Receipt::guest))
                 .as("guests that have failed over")
-                .contains(machine.name(), PLAIN.name());
+                .contains(MIRRORED, PLAIN.name());
     }
 
     /** Evidence that is no longer written would show no double run either. */
     void requireSingleRuns() throws IOException {
-        for (String guest : List.of(machine.name(), PLAIN.name())) {
+        for (String guest : List.of(MIRRORED, PLAIN.name())) {
             File evidence =
                     cluster.machines().evidence().resolve(guest + ".log").toFile();
             long before = evidence.length();
@@ -249,5 +289,6 @@ final class SoakGuests implements AutoCloseable {
     public void close() {
         mirrored.close();
         plain.close();
+        endWitness.run();
     }
 }

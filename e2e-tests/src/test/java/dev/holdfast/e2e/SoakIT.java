@@ -3,7 +3,6 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.backup.TestTarget;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,12 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Three nodes carry {@link SoakGuests} for two hours, while {@link SoakFaults} strike one after the other. After each fault, no guest has
+ * Three {@link LabNodes} carry {@link SoakGuests} for two hours, while {@link SoakFaults} strike one after the other. After each fault, no guest has
  * run twice and no row is lost but those that a receipt gives up. At the end, backups still work, and replay and audit pass.
  *
  * <p>{@code -Dminutes=5} is a short form. {@code -Dseed=N} chooses other faults, and {@code -Dfaults=POWER_CUT,MIX} only those.
  */
 @Tag("release")
+@NeedsMachines
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class SoakIT {
 
@@ -34,25 +34,25 @@ class SoakIT {
     private static final long SEED = Long.getLong("seed", 1);
 
     private final Random random = new Random(SEED);
-    private MachineUnderLoad machine;
+    private TestCluster cluster;
     private SoakGuests guests;
     private SoakFaults faults;
 
     @BeforeEach
-    void start() throws IOException {
+    void start() throws Exception {
         TestTarget.needTools();
-        machine = MachineUnderLoad.start("soak", Duration.ofSeconds(10));
-        guests = new SoakGuests(machine);
-        faults = new SoakFaults(machine, guests, random);
+        cluster = TestCluster.onLabMachines(SoakGuests.MIRRORED);
+        guests = new SoakGuests(cluster);
+        faults = new SoakFaults(cluster, guests, random);
         guests.awaitProtected();
     }
 
     @AfterEach
     void stop() {
-        try (MachineUnderLoad started = machine;
+        try (TestCluster started = cluster;
                 SoakGuests _ = guests) {
             if (started != null) {
-                started.cluster().proveSafety();
+                started.proveSafety();
             }
         }
     }
@@ -67,10 +67,10 @@ class SoakIT {
 
     @Test
     void nothingGrowsWithoutKills() throws Exception {
-        Footprints footprints = new Footprints(machine.cluster().processes(), LENGTH);
+        Footprints footprints = new Footprints(cluster.visible(), LENGTH);
         soak(faults.withoutKills(), () -> "; all nodes " + footprints.sample());
         footprints.requireNoGrowth();
-        machine.cluster().proveNobodyFencedBut();
+        cluster.proveNobodyFencedBut();
     }
 
     /** Every kind comes once before any comes again. */

@@ -172,6 +172,14 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Three nodes on machines of their own, for a test that brings the guest of that name by itself. */
+    static TestCluster onLabMachines(String name) throws IOException {
+        Path folder = newFolder(name);
+        TestCluster test = new TestCluster(folder, LabNodes.create(folder), name).started(_ -> { });
+        test.keepFromOthers();
+        return test;
+    }
+
     /** As {@link #withDatabase(String, Duration)}, with another guest of the demo instead of the database. */
     static TestCluster with(DemoGuest guest, Duration interval) {
         return shared(guest.name(), Blueprint.of(3, "fast")).started(test -> {
@@ -240,6 +248,11 @@ final class TestCluster implements AutoCloseable {
         return ((LocalMachines) machines).cluster();
     }
 
+    /** Of a cluster that is not in containers. */
+    VisibleMachines visible() {
+        return (VisibleMachines) machines;
+    }
+
     ClusterAccess access() {
         return access;
     }
@@ -284,8 +297,7 @@ final class TestCluster implements AutoCloseable {
     /** Power pull as it really is: first nothing is heard of the node any more, then it is dead. */
     void silenceAndKill(String node) {
         log("silence and kill " + node);
-        machines.cutOff(node);
-        machines.kill(node);
+        machines.silenceAndKill(node);
     }
 
     /** Cuts the node off from all others, in both directions; it lives on. */
@@ -297,12 +309,8 @@ final class TestCluster implements AutoCloseable {
     /** Two nodes do not reach each other; the others reach both. */
     void cut(String one, String other) {
         log("cut " + one + " and " + other + " from each other");
-        try {
-            processes().links().cut(one, other);
-            processes().links().cut(other, one);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        visible().cut(one, other);
+        visible().cut(other, one);
     }
 
     /** Has the database moved there, and waits until it answers and every other node has its newest data. */
@@ -524,7 +532,7 @@ final class TestCluster implements AutoCloseable {
         awaitReplicated();
     }
 
-    private void awaitCalmNodes() {
+    void awaitCalmNodes() {
         List<String> nodes = machines.config().nodes();
         long[] since = {-1};
         await("new heartbeats of all nodes are decided upon", Duration.ofSeconds(120), () -> {
@@ -602,9 +610,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Live processes of the guest on that node, by the machine's process table. */
     List<NodeProcess> guestProcesses(String node) {
-        return processes().node(node).processes().stream()
-                .filter(process -> process.role() == NodeProcess.Role.GUEST)
-                .toList();
+        return visible().processes(node, NodeProcess.Role.GUEST);
     }
 
     /** What was decided since this test class has its database. */

@@ -109,7 +109,9 @@ final class MachineWitness {
         if (!arguments.contains("-vnc")) {
             throw new IOException("it has ended");
         }
-        return new MachineSockets(Path.of(arguments.get(arguments.indexOf("-vnc") + 1).substring("unix:".length())).getParent());
+        Path folder = Path.of(arguments.get(arguments.indexOf("-vnc") + 1).substring("unix:".length())).getParent();
+        // A node in a mount namespace of its own has that folder below its own root.
+        return new MachineSockets(Files.isDirectory(folder) ? folder : process.resolve("root" + folder));
     }
 
     private static List<String> arguments(Path process) throws IOException {

@@ -1,0 +1,293 @@
+package dev.holdfast.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.links.Traffic;
+import dev.holdfast.guard.Endpoint;
+import dev.holdfast.guard.GuardMain;
+import dev.holdfast.guard.SupervisorMain;
+import dev.holdfast.guard.client.GuardClient;
+import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.host.process.Command;
+import dev.holdfast.host.process.Markers;
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.lab.guest.ShopDatabase;
+import dev.holdfast.node.NodeMain;
+import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.setup.bringup.BringUp;
+import dev.holdfast.setup.local.NodeProcess;
+import dev.holdfast.setup.local.NodeProcess.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * A cluster as administrators have it, on {@link LabMachines}: the package under systemd, access control, the default timing, a bridge
+ * for guests and a {@link LabVault}. Each node has a disk that can lose its power, a with ext4 and the others with XFS.
+ *
+ * <p>The test's own process is the client, so it needs a network namespace of its own.
+ */
+final class LabNodes implements VisibleMachines {
+
+    private static final List<String> NODES = LabMachines.VOTERS;
+    private static final Map<String, Role> PROGRAMS = Map.of(
+            SupervisorMain.class.getName(), Role.SUPERVISOR,
+            GuardMain.class.getName(), Role.GUARD,
+            NodeMain.class.getName(), Role.NODE);
+
+    private final LabMachines lab = new LabMachines();
+    private final Map<String, LoopFileSystem> disks = new HashMap<>();
+    private final Path folder;
+
+    private LabNodes(Path folder) {
+        this.folder = folder;
+    }
+
+    /** @param folder gets the operator's folder, the guests' evidence, and the images of the disks with the nodes' logs */
+    static LabNodes create(Path folder) throws IOException {
+        LoopFileSystem.assumePossible();
+        Assumptions.assumeTrue(
+                Command.of("ip", "-4", "route").run().output().isBlank(),
+                "needs a network namespace of its own; begin the command with 'unshare --net'");
+        LabNodes nodes = new LabNodes(folder);
+        try {
+            nodes.switchOn();
+            nodes.install();
+            return nodes;
+        } catch (IOException | RuntimeException | AssertionError failed) {
+            nodes.close();
+            throw failed;
+        }
+    }
+
+    private void switchOn() throws IOException {
+        lab.plugIn();
+        assertThat(Command.of("ip", "address", "add", "10.0.2.9/24", "dev", "eth1").run().succeeded()).as("the client has an address on the guests' bridge").isTrue();
+        Files.createDirectories(evidence());
+        for (String node : NODES) {
+            LoopFileSystem.Type type = node.equals("a") ? LoopFileSystem.Type.EXT4 : LoopFileSystem.Type.XFS;
+            Files.createDirectories(disk(node));
+            disks.put(node, LoopFileSystem.on(disk(node), folder.resolve(node + "." + type), type));
+            lab.mount(node, disk(node), "/var/lib/holdfast");
+            lab.mount(node, evidence(), evidenceSeenByGuests());
+            lab.on(node);
+            new LabDatabase(lab).makeBridge(node);
+        }
+        lab.mount(LabVault.MACHINE, Files.createDirectories(data()), "/root/cluster");
+        lab.on(LabVault.MACHINE);
+    }
+
+    private void install() throws IOException {
+        lab.install(LabMachines.PACKAGE_WITH_JAVA, NODES.toArray(String[]::new));
+        LabVault vault = new LabVault(lab);
+        vault.install();
+        lab.initCluster(LabVault.MACHINE, "--secure");
+        vault.tellNodes();
+        // An administrator's files are on the disk long before the first power cut.
+        NODES.forEach(node -> lab.run(node, "sync --file-system /var/lib/holdfast"));
+    }
+
+    LabMachines lab() {
+        return lab;
+    }
+
+    private Path disk(String node) {
+        return folder.resolve("disks").resolve(node);
+    }
+
+    private boolean isOn(String node) {
+        return !lab.pids(node).isEmpty();
+    }
+
+    @Override
+    public ClusterConfig config() {
+        return ClusterFile.read(data());
+    }
+
+    @Override
+    public Path data() {
+        return folder.resolve("data");
+    }
+
+    @Override
+    public void bringUp(Duration within, Consumer<String> progress) {
+        NODES.forEach(this::start);
+        new BringUp(config(), new ClusterFolder(data()), progress).run(within);
+    }
+
+    @Override
+    public void start(String node) {
+        if (isOn(node)) {
+            systemctl("start --no-block", node);
+        } else {
+            lab.on(node);
+        }
+    }
+
+    void systemctl(String verb, String node) {
+        lab.run(node, "systemctl " + verb + " holdfast@" + node);
+    }
+
+    @Override
+    public void kill(String... nodes) {
+        Stream.of(nodes).forEach(lab::off);
+    }
+
+    /** A machine loses its links before its processes end. */
+    @Override
+    public void silenceAndKill(String node) {
+        kill(node);
+    }
+
+    /** Unlike {@link #kill}, this also loses what their kernels had not written yet. */
+    void cutPower(String... nodes) {
+        List<LoopFileSystem> theirs = Stream.of(nodes).map(disks::get).toList();
+        lab.freeze(List.of(nodes));
+        theirs.forEach(LoopFileSystem::powerOff);
+        kill(nodes);
+        theirs.forEach(LoopFileSystem::powerOn);
+    }
+
+    void hangDisk(String node, Duration length) {
+        disks.get(node).hang(length);
+    }
+
+    /** Clients still reach the node and its guests. */
+    @Override
+    public void cutOff(String node) {
+        for (String other : NODES) {
+            if (!other.equals(node)) {
+                cut(node, other);
+                cut(other, node);
+            }
+        }
+    }
+
+    @Override
+    public void cut(String from, String to) {
+        runIfOn(to, "iptables -A " + dropFrom(from));
+    }
+
+    @Override
+    public void cut(String from, String to, Traffic traffic) {
+        forEachRule(from, to, traffic, "iptables -C $rule 2> /dev/null || iptables -A $rule");
+    }
+
+    @Override
+    public void heal(String from, String to, Traffic traffic) {
+        forEachRule(from, to, traffic, "! iptables -C $rule 2> /dev/null || iptables -D $rule");
+    }
+
+    @Override
+    public void heal() {
+        NODES.forEach(node -> runIfOn(node, "iptables -F INPUT"));
+    }
+
+    private void forEachRule(String from, String to, Traffic traffic, String command) {
+        String protocol = traffic == Traffic.GUARD ? "udp" : "tcp";
+        List<String> rules = new ArrayList<>();
+        for (int port : traffic.ports()) {
+            for (String end : List.of("dport", "sport")) {
+                rules.add("'%s -p %s --%s %d'".formatted(dropFrom(from), protocol, end, port));
+            }
+        }
+        runIfOn(to, "for rule in %s; do %s || exit; done".formatted(String.join(" ", rules), command));
+    }
+
+    private static String dropFrom(String node) {
+        return "INPUT -j DROP -s " + LabMachines.address(node);
+    }
+
+    private void runIfOn(String node, String line) {
+        if (isOn(node)) {
+            lab.run(node, line);
+        }
+    }
+
+    @Override
+    public List<NodeProcess> processes(String node) {
+        return lab.pids(node).stream()
+                .flatMap(pid -> ProcessIdentity.of(pid).stream())
+                // A child that is just being forked looks like its parent.
+                .sorted(Comparator.comparing(ProcessIdentity::startTicks))
+                .map(process -> identify(node, process))
+                .toList();
+    }
+
+    private static NodeProcess identify(String node, ProcessIdentity process) {
+        Optional<String> guest = Markers.valueOf(process.pid(), Markers.GUEST);
+        if (guest.isPresent() && Markers.valueOf(process.pid(), Markers.PROOF).isEmpty()) {
+            return new NodeProcess(node, process, Role.GUEST, guest.get());
+        }
+        Role role = arguments(process).stream()
+                .filter(PROGRAMS::containsKey)
+                .map(PROGRAMS::get)
+                .findFirst()
+                .orElse(Role.OTHER);
+        return new NodeProcess(node, process, role, null);
+    }
+
+    private static List<String> arguments(ProcessIdentity process) {
+        try {
+            return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).split("\0"));
+        } catch (IOException ended) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public GuardClient connectToGuard(String node) throws IOException {
+        NodeProcess guard = processes(node, Role.GUARD).stream()
+                .findFirst()
+                .orElseThrow(() -> new IOException("node " + node + " has no guard"));
+        Path run = disk(node).resolve(node).resolve("run");
+        Path socket = Path.of("/proc/" + guard.pid() + "/root" + Endpoint.read(run));
+        return GuardClient.connect(run, socket, "test", new GuardListener() {});
+    }
+
+    @Override
+    public String guestAddress() {
+        return null;
+    }
+
+    @Override
+    public String addressSeenByClients(String node) {
+        return LabMachines.address(node);
+    }
+
+    @Override
+    public String classPathOfGuests() {
+        return ShopDatabase.classPath();
+    }
+
+    @Override
+    public String evidenceSeenByGuests() {
+        return evidence().toString();
+    }
+
+    @Override
+    public Path evidence() {
+        return folder.resolve("evidence");
+    }
+
+    @Override
+    public void close() {
+        try {
+            lab.close();
+        } finally {
+            disks.values().forEach(LoopFileSystem::close);
+        }
+    }
+}
