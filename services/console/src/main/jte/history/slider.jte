@@ -1,7 +1,6 @@
 @import dev.holdfast.console.history.Moment
 @import dev.holdfast.console.history.Range
 @import dev.holdfast.console.history.Timeline
-@import dev.holdfast.console.history.Axis
 @import dev.holdfast.console.page.Times
 @import java.time.Instant
 @param Timeline timeline
@@ -23,7 +22,7 @@
 @endif
 <label for="moment">Show the page as of</label>
 <input id="moment" name="at" type="range" min="${Math.min(first, value)}" max="${Math.max(last, value)}" value="${value}"
-       autocomplete="off" aria-valuetext="${shown}" data-offset="${Axis.offset(timeline.to())}"
+       autocomplete="off" aria-valuetext="${shown}" data-offset="${timeline.axis().offset()}"
        data-ends-now="${String.valueOf(scope.range() != Range.OUTAGE)}">
 <output for="moment">${shown}</output>
 @endif

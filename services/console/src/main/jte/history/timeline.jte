@@ -1,7 +1,6 @@
 @import dev.holdfast.console.history.Bars
 @import dev.holdfast.console.history.Range
 @import dev.holdfast.console.history.Timeline
-@import dev.holdfast.console.history.Axis
 @import dev.holdfast.console.page.Times
 @import dev.holdfast.console.http.Link
 @param Timeline timeline
@@ -29,7 +28,7 @@
 @if(!timeline.lanes().isEmpty())
 <div class="lanes${timeline.note().isEmpty() ? "" : " lanes-old"}">
 <div class="lane axis"><div></div><svg aria-hidden="true">
-@for(var tick : Axis.ticks(timeline.from(), timeline.to()))
+@for(var tick : timeline.axis().ticks())
 <svg x="${Bars.x(timeline, tick.at())}"><path d="M0.5 2V16"></path><text x="4" y="12">${tick.label()}</text></svg>
 @endfor
 </svg></div>

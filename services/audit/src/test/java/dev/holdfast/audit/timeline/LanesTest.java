@@ -8,15 +8,11 @@ import dev.holdfast.audit.timeline.Lanes.Lane;
 import dev.holdfast.audit.timeline.Lanes.Mark;
 import dev.holdfast.audit.timeline.Lanes.Span;
 import dev.holdfast.simulator.journal.SimulatedJournal;
-import java.io.StringReader;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Predicate;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.xml.sax.InputSource;
 
 class LanesTest {
 
@@ -67,17 +63,5 @@ class LanesTest {
 
         assertThat(lanes.lanes()).extracting(Lane::name).containsExactly("n2");
         assertThat(lanes.marks()).extracting(Mark::entity).containsOnly("n2", "cluster");
-    }
-
-    @Test
-    void thePictureIsWellFormedAndNeedsNothingElse() throws Exception {
-        String svg = Picture.svg(all(), "<clinic> & co", ZoneOffset.UTC);
-
-        var root = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-                .parse(new InputSource(new StringReader(svg))).getDocumentElement();
-        assertThat(root.getTagName()).isEqualTo("svg");
-        assertThat(root.getElementsByTagName("rect").getLength()).isGreaterThan(10);
-        assertThat(svg.replace("http://www.w3.org/2000/svg", "")).doesNotContain("http", "<script", "href");
-        assertThat(Picture.html(all(), "clinic", ZoneOffset.UTC)).contains("<svg", "<table>", "R1_INCARNATION");
     }
 }

@@ -3,13 +3,13 @@ package dev.holdfast.cli.audit;
 import dev.holdfast.audit.history.History;
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.audit.timeline.Lanes.Mark;
-import dev.holdfast.audit.timeline.Picture;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Listing;
+import dev.holdfast.view.timeline.Picture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -83,8 +84,8 @@ public final class TimelineCommand extends JournalVerb implements TopCommand {
                 screen().progress("Showing decisions since " + time(lanes.from()) + ". For older ones use --from 7d or --all.");
             }
             String title = source.cluster() + ", " + time(lanes.from()) + " to " + time(lanes.to());
-            boolean drawn = draw(svg, Picture.svg(lanes, title, ZoneId.systemDefault()))
-                    | draw(html, Picture.html(lanes, title, ZoneId.systemDefault()));
+            Picture picture = new Picture(lanes, title, ZoneId.systemDefault());
+            boolean drawn = draw(svg, picture::svg) | draw(html, picture::html);
             if (!drawn || screen().isJson()) {
                 screen().list(listing(), lanes.marks());
             }
@@ -92,12 +93,12 @@ public final class TimelineCommand extends JournalVerb implements TopCommand {
         });
     }
 
-    private boolean draw(Path file, String content) {
+    private boolean draw(Path file, Supplier<String> content) {
         if (file == null) {
             return false;
         }
         try {
-            Files.writeString(file, content);
+            Files.writeString(file, content.get());
         } catch (IOException e) {
             throw Failure.failed(file + " could not be written: " + e.getMessage(), e);
         }

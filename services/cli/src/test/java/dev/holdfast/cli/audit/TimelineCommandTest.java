@@ -27,6 +27,19 @@ class TimelineCommandTest {
     }
 
     @Test
+    void aPictureAndAPageAreWrittenInsteadOfTheList() throws IOException {
+        Outages.export(folder.resolve("journal"));
+        Path picture = folder.resolve("incident.svg");
+        Path page = folder.resolve("incident.html");
+
+        String said = timeline(ExitCode.OK, "--svg", picture.toString(), "--html", page.toString());
+
+        assertThat(said).doesNotContain("R6_SILENCE");
+        assertThat(picture).content().startsWith("<svg").contains(">" + Outages.GUEST + "</text>");
+        assertThat(page).content().containsSubsequence("<svg", "<table>", "R6_SILENCE");
+    }
+
+    @Test
     void allAndFromContradictEachOther() {
         assertThat(timeline(ExitCode.USAGE, "--all", "--from", "1h")).contains("either --all or --from");
     }

@@ -121,7 +121,7 @@ public final class Bars {
     }
 
     private static double share(Timeline timeline, Instant at) {
-        return 100.0 * millis(timeline.from(), at) / Math.max(1, millis(timeline.from(), timeline.to()));
+        return 100 * timeline.axis().share(at);
     }
 
     private static long millis(Instant from, Instant to) {

@@ -1,7 +1,9 @@
 package dev.holdfast.console.history;
 
 import dev.holdfast.audit.timeline.Lanes;
+import dev.holdfast.view.timeline.Axis;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -17,6 +19,11 @@ public record Timeline(
 
     public Timeline {
         lanes = List.copyOf(lanes);
+    }
+
+    /** In the zone of the console's host. */
+    public Axis axis() {
+        return new Axis(from, to, ZoneId.systemDefault());
     }
 
     /** Whether asking again in a moment will give more. */

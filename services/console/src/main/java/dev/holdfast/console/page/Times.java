@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 public final class Times {
 
     private static final DateTimeFormatter TIME = format("HH:mm:ss");
-    private static final DateTimeFormatter MINUTE = format("HH:mm");
     private static final DateTimeFormatter FULL = format("d MMM uuuu HH:mm:ss");
     private static final DateTimeFormatter DAY = format("d MMM");
     private static final DateTimeFormatter ZONE = format("z");
@@ -30,11 +29,6 @@ public final class Times {
     /** {@code 03:12:31}, for a list whose heading names the zone. */
     public static String time(Instant at) {
         return TIME.format(at);
-    }
-
-    /** {@code 03:12}. */
-    public static String minute(Instant at) {
-        return MINUTE.format(at);
     }
 
     /** {@code 18 Dec 2026 03:12:31}, where the page names the zone. */
