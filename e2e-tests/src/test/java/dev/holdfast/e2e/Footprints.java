@@ -23,6 +23,8 @@ final class Footprints {
         MEMORY_KIB(0.10, 16 * 1024),
         LIVE_HEAP_KIB(0.10, 16 * 1024),
         OUTSIDE_HEAP_KIB(0.10, 16 * 1024),
+        COMPILED_CODE_KIB(0.10, 16 * 1024),
+        METASPACE_KIB(0.10, 16 * 1024),
         THREADS(0.02, 3),
         OPEN_FILES(0.02, 8);
 
@@ -51,7 +53,10 @@ final class Footprints {
         heapInterval = length.dividedBy(HEAP_SAMPLES);
         heapDueAt = System.nanoTime() + heapInterval.toNanos() / 2;
         for (Role role : List.of(Role.SUPERVISOR, Role.GUARD, Role.NODE)) {
-            machines.config().nodes().forEach(node -> processes.add(machines.processes(node, role).getFirst()));
+            machines.config()
+                    .nodes()
+                    .forEach(
+                            node -> processes.add(machines.processes(node, role).getFirst()));
         }
     }
 
@@ -70,6 +75,8 @@ final class Footprints {
                 JvmMemory memory = JvmMemory.measure(process.pid());
                 values.put(Resource.LIVE_HEAP_KIB, memory.liveHeapKib());
                 values.put(Resource.OUTSIDE_HEAP_KIB, memory.outsideHeapKib());
+                values.put(Resource.COMPILED_CODE_KIB, memory.compiledCodeKib());
+                values.put(Resource.METASPACE_KIB, memory.metaspaceKib());
             }
             values.forEach((resource, value) -> {
                 now.merge(new Series(process.role(), resource), value, Long::sum);

@@ -14,19 +14,33 @@ import java.util.regex.Pattern;
 /**
  * The memory of a Java process, without the free part of its heap. The resident size alone misleads in both directions: it rises whenever
  * the collector wants more room, and it hides a leak once the heap has its full size.
+ *
+ * @param compiledCodeKib a part of what is outside the heap, and so is {@code metaspaceKib}
  */
-record JvmMemory(long liveHeapKib, long outsideHeapKib) {
+record JvmMemory(long liveHeapKib, long outsideHeapKib, long compiledCodeKib, long metaspaceKib) {
 
     private static final Pattern CLASS_ROW = Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
     private static final Pattern ADDRESS = Pattern.compile("0x(\\p{XDigit}+)");
     private static final Pattern MAPPING = Pattern.compile("(\\p{XDigit}+)-");
+    private static final Pattern COMPILED_CODE = Pattern.compile("CodeCache: size=\\d+Kb,? used=(\\d+)Kb");
+    private static final Pattern METASPACE = Pattern.compile("Metaspace +used \\d+K, committed (\\d+)K");
 
     /** The collector fills gaps with these instead of closing them. */
     private static final String FILLER = "jdk.internal.vm.Filler";
 
     /** Pauses the process for a full collection. */
     static JvmMemory measure(long pid) throws IOException {
-        return new JvmMemory(readLiveHeap(pid), readOutsideHeap(pid));
+        return new JvmMemory(
+                readLiveHeap(pid),
+                readOutsideHeap(pid),
+                find(COMPILED_CODE, jcmd(pid, "Compiler.codecache")),
+                find(METASPACE, jcmd(pid, "VM.metaspace basic")));
+    }
+
+    private static long find(Pattern figure, String answer) {
+        Matcher found = figure.matcher(answer);
+        assertThat(found.find()).as("%s in %s", figure, answer).isTrue();
+        return Long.parseLong(found.group(1));
     }
 
     private static long readLiveHeap(long pid) throws IOException {

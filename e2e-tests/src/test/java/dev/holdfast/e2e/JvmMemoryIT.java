@@ -41,6 +41,8 @@ class JvmMemoryIT {
             assertThat((after.liveHeapKib() - before.liveHeapKib()) / 1024).isCloseTo(heapMib, within(4L));
             assertThat((after.outsideHeapKib() - before.outsideHeapKib()) / 1024)
                     .isCloseTo(outsideMib, within(4L));
+            assertThat(after.compiledCodeKib()).isBetween(1L, after.outsideHeapKib());
+            assertThat(after.metaspaceKib()).isBetween(1L, after.outsideHeapKib());
         } finally {
             process.destroyForcibly();
         }

@@ -34,7 +34,8 @@ record LabDatabase(LabMachines lab) {
                 ExecStart=ip address add %s/24 dev br0
                 [Install]
                 WantedBy=multi-user.target
-                """.formatted(LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
+                """.formatted(
+                        LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
         lab.run(machine, "systemctl enable --now bridge");
     }
 

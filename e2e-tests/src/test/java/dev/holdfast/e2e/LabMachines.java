@@ -150,7 +150,7 @@ final class LabMachines implements AutoCloseable {
     /** Prints the end of each node's logs, and removes the machines. */
     @Override
     public void close() {
-        new LabProcess("logs", command(List.of("sh", "-c", "tail -n 60 \"$MACHINES\"/*/disk/var/lib/holdfast/*/logs/node.log; true"))).await(0);
+        new LabProcess("logs", command(List.of("sh", "-c", "tail -n 60 \"$MACHINES\"/*/disk/var/lib/holdfast/*/logs/node.log 2> /dev/null; true"))).await(0);
         control("gone");
         Runtime.getRuntime().removeShutdownHook(removal);
     }

@@ -2,12 +2,12 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cli.Main;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.GuardMain;
-import dev.holdfast.guard.SupervisorMain;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.host.process.Command;
@@ -43,9 +43,12 @@ final class LabNodes implements VisibleMachines {
 
     private static final List<String> NODES = LabMachines.VOTERS;
     private static final Map<String, Role> PROGRAMS = Map.of(
-            SupervisorMain.class.getName(), Role.SUPERVISOR,
-            GuardMain.class.getName(), Role.GUARD,
-            NodeMain.class.getName(), Role.NODE);
+            Main.class.getName() + " node run",
+            Role.SUPERVISOR,
+            GuardMain.class.getName(),
+            Role.GUARD,
+            NodeMain.class.getName(),
+            Role.NODE);
 
     private final LabMachines lab = new LabMachines();
     private final Map<String, LoopFileSystem> disks = new HashMap<>();
@@ -74,7 +77,11 @@ final class LabNodes implements VisibleMachines {
 
     private void switchOn() throws IOException {
         lab.plugIn();
-        assertThat(Command.of("ip", "address", "add", "10.0.2.9/24", "dev", "eth1").run().succeeded()).as("the client has an address on the guests' bridge").isTrue();
+        assertThat(Command.of("ip", "address", "add", "10.0.2.9/24", "dev", "eth1")
+                        .run()
+                        .succeeded())
+                .as("the client has an address on the guests' bridge")
+                .isTrue();
         Files.createDirectories(evidence());
         for (String node : NODES) {
             LoopFileSystem.Type type = node.equals("a") ? LoopFileSystem.Type.EXT4 : LoopFileSystem.Type.XFS;
@@ -231,19 +238,21 @@ final class LabNodes implements VisibleMachines {
         if (guest.isPresent() && Markers.valueOf(process.pid(), Markers.PROOF).isEmpty()) {
             return new NodeProcess(node, process, Role.GUEST, guest.get());
         }
-        Role role = arguments(process).stream()
-                .filter(PROGRAMS::containsKey)
+        String commandLine = commandLine(process);
+        Role role = PROGRAMS.keySet().stream()
+                .filter(commandLine::contains)
                 .map(PROGRAMS::get)
                 .findFirst()
                 .orElse(Role.OTHER);
         return new NodeProcess(node, process, role, null);
     }
 
-    private static List<String> arguments(ProcessIdentity process) {
+    private static String commandLine(ProcessIdentity process) {
         try {
-            return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).split("\0"));
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                    .replace('\0', ' ');
         } catch (IOException ended) {
-            return List.of();
+            return "";
         }
     }
 

@@ -93,10 +93,15 @@ final class SoakGuests implements AutoCloseable {
 
     private void addVirtualMachine(GuestSpec usual) throws Exception {
         LabMachines lab = ((LabNodes) cluster.machines()).lab();
-        String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image")).strip();
+        String image =
+                Command.run(0, Path.of(".."), List.of("infra/ci/vm-image")).strip();
         lab.copy(Path.of(image), "a", "vm.raw");
-        lab.run("a", "holdfast guest import vm.raw --name %s --bridge br0 --address %s --port %d".formatted(MIRRORED, VM_ADDRESS, VM_PORT));
-        MachineNetwork card = MachineNetwork.builder().set(MachineNetwork::bridge, "br0").build();
+        lab.run(
+                "a",
+                "holdfast guest import vm.raw --name %s --bridge br0 --address %s --port %d"
+                        .formatted(MIRRORED, VM_ADDRESS, VM_PORT));
+        MachineNetwork card =
+                MachineNetwork.builder().set(MachineNetwork::bridge, "br0").build();
         MachineSpec machine = usual.machine().toBuilder()
                 .set(MachineSpec::network, List.of(card))
                 .set(MachineSpec::accelerator, Accelerator.EMULATED)
@@ -108,7 +113,8 @@ final class SoakGuests implements AutoCloseable {
                 .set(GuestSpec::port, VM_PORT)
                 .set(GuestSpec::restart, ALWAYS_RESTART)
                 .build();
-        operator.declare(spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::allowed, List.of("a")))).orFailed();
+        operator.declare(spec.with(GuestSpec::nodes, spec.nodes().with(NodeRules::allowed, List.of("a"))))
+                .orFailed();
         await(MIRRORED, "answers where its disk is", GuestFindings::answers);
         // No proofs: its witness would take their QEMU for a second run.
         operator.declare(spec.with(GuestSpec::backup, backups(null))).orFailed();
@@ -117,7 +123,9 @@ final class SoakGuests implements AutoCloseable {
     private void addDatabase(GuestSpec usual) {
         operator.declare(usual.toBuilder()
                         .set(GuestSpec::network, new GuestNetwork("br0", 24))
-                        .set(GuestSpec::probe, ((ProbeSpec.Sql) usual.probe()).with(ProbeSpec.Sql::timing, SHARES_TWO_CORES))
+                        .set(
+                                GuestSpec::probe,
+                                ((ProbeSpec.Sql) usual.probe()).with(ProbeSpec.Sql::timing, SHARES_TWO_CORES))
                         .set(GuestSpec::restart, ALWAYS_RESTART)
                         .set(GuestSpec::backup, backups(PROOFS))
                         .build())
@@ -144,8 +152,7 @@ final class SoakGuests implements AutoCloseable {
     }
 
     GuestState mirrored() {
-        return await(
-                MIRRORED, "has a mirror", guest -> guest.completeMirror().isPresent());
+        return await(MIRRORED, "has a mirror", guest -> guest.completeMirror().isPresent());
     }
 
     GuestState plain() {
@@ -154,7 +161,10 @@ final class SoakGuests implements AutoCloseable {
 
     /** Waits until all nodes are back, and both guests have all their copies and take rows. */
     void awaitProtected() {
-        await(MIRRORED, "answers, and has a mirror in sync and two replicas", guest -> isReplicated(guest) && isMirrored(guest));
+        await(
+                MIRRORED,
+                "answers, and has a mirror in sync and two replicas",
+                guest -> isReplicated(guest) && isMirrored(guest));
         await(PLAIN.name(), "answers, and has two replicas", SoakGuests::isReplicated);
         new Outages(cluster).awaitPromises();
         for (LoadClient client : List.of(mirrored, plain)) {
@@ -164,7 +174,9 @@ final class SoakGuests implements AutoCloseable {
     }
 
     private static boolean isMirrored(GuestState guest) {
-        return guest.completeMirror().isPresent() && guest.openMigration().isEmpty() && guest.liveCopies().size() == 1;
+        return guest.completeMirror().isPresent()
+                && guest.openMigration().isEmpty()
+                && guest.liveCopies().size() == 1;
     }
 
     private static boolean isReplicated(GuestState guest) {

@@ -13,7 +13,9 @@ interface VisibleMachines extends Machines {
     List<NodeProcess> processes(String node);
 
     default List<NodeProcess> processes(String node, NodeProcess.Role role) {
-        return processes(node).stream().filter(process -> process.role() == role).toList();
+        return processes(node).stream()
+                .filter(process -> process.role() == role)
+                .toList();
     }
 
     @Override
