@@ -63,7 +63,7 @@ final class LabNodes implements VisibleMachines {
         LoopFileSystem.assumePossible();
         Assumptions.assumeTrue(
                 Command.of("ip", "-4", "route").run().output().isBlank(),
-                "needs a network namespace of its own; begin the command with 'unshare --net'");
+                "needs a network namespace of its own; run it with 'infra/ci/junit --own-network'");
         LabNodes nodes = new LabNodes(folder);
         try {
             nodes.switchOn();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * Three {@link LabNodes} carry {@link SoakGuests} for two hours, while {@link SoakFaults} strike one after the other. After each fault,
  * no guest has run twice and no row is lost but those that a receipt gives up. At the end, backups still work, and replay and audit pass.
  *
- * <p>It needs {@code unshare --net}. {@code -Dminutes=5} is a short form.
+ * <p>It needs {@code infra/ci/junit --own-network}. {@code -Dminutes=5} is a short form.
  * {@code -Dseed=N} chooses other faults, and {@code -Dfaults=POWER_CUT,MIX} only those.
  */
 @Tag("release")

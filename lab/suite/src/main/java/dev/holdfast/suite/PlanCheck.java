@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 final class PlanCheck {
 
     /** Only a command that begins so runs its tests as they are; any other repeats them with other tools or options. */
-    private static final Pattern JUNIT = Pattern.compile("(.*)infra/ci/junit((?: +-D\\S+)*) +(\\w+) +(.*)");
+    private static final Pattern JUNIT =
+            Pattern.compile("(.*)infra/ci/junit(?: +--own-network)?((?: +-D\\S+)*) +(\\w+) +(.*)");
 
     private static final String PRODUCT = "services/*/src/main/*";
 
