@@ -34,9 +34,12 @@ record LabDatabase(LabMachines lab) {
                 ExecStart=ip address add %s/24 dev br0
                 [Install]
                 WantedBy=multi-user.target
-                """.formatted(
-                        LabMachines.address(machine).replace("10.77.0.", "10.0.2.")));
+                """.formatted(addressOnBridge(machine)));
         lab.run(machine, "systemctl enable --now bridge");
+    }
+
+    static String addressOnBridge(String machine) {
+        return LabMachines.address(machine).replace("10.77.0.", "10.0.2.");
     }
 
     void add() throws Exception {

@@ -213,8 +213,9 @@ final class LabNodes implements VisibleMachines {
         runIfOn(to, "for rule in %s; do %s || exit; done".formatted(String.join(" ", rules), command));
     }
 
+    /** Guards talk in every network that they share, so in that of the guests too. */
     private static String dropFrom(String node) {
-        return "INPUT -j DROP -s " + LabMachines.address(node);
+        return "INPUT -j DROP -s " + LabMachines.address(node) + "," + LabDatabase.addressOnBridge(node);
     }
 
     private void runIfOn(String node, String line) {

@@ -59,7 +59,7 @@ final class SoakFaults {
         Map<String, Consumer<String>> kinds = withoutKills();
         Stream.of(Fault.values()).forEach(fault -> add(kinds, fault));
         kinds.put("MIX", _ -> System.out.println("the mix was " + faults.mix(random)));
-        kinds.put("NODE_CUT_OFF", lasting(cluster::cutOff));
+        kinds.put("NODE_CUT_OFF", lasting(cluster::cutOff).andThen(this::requireNoGuests));
         kinds.put("PAIR_CUT", lasting(node -> cluster.cut(node, other(node))));
         kinds.put("POWER_CUT", lasting(nodes::cutPower));
         kinds.put("POWER_CUT_OF_TWO", lasting(node -> nodes.cutPower(node, other(node))));
@@ -110,6 +110,13 @@ final class SoakFaults {
     private void move(GuestState guest) {
         assertTimeoutPreemptively(
                 LONGEST_MOVE, () -> cluster.holdfast(0, "guest", "switchover", guest.name(), "--wait"));
+    }
+
+    /** They would still run on promises if the cut had left their guard a path. */
+    private void requireNoGuests(String node) {
+        assertThat(nodes.processes(node, NodeProcess.Role.GUEST))
+                .as("guests on %s, which is cut off", node)
+                .isEmpty();
     }
 
     private void reload(String node) {
