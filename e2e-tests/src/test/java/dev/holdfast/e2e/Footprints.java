@@ -27,7 +27,7 @@ final class Footprints {
         COMPILED_CODE_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
         METASPACE_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
         THREADS(GrowthLimit.ofMedian(0.02, 3)),
-        /** After a change of the leader, Kafka's clients keep their connections to the old one until these have been idle for minutes. */
+        /** Their number swings: Kafka's clients connect anew after a stall, and close idle connections after nine minutes. */
         SOCKETS(GrowthLimit.ofLowest(0.02, 8)),
         OTHER_OPEN_FILES(GrowthLimit.ofMedian(0.02, 8));
 
