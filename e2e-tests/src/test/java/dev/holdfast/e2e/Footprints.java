@@ -5,43 +5,44 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.setup.local.NodeProcess.Role;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the supervisors, the guards and the services hold over time. Guests and roles move, so the nodes are added up. */
 final class Footprints {
 
+    /** The share and the amount by which each may differ between two quarters. */
     private enum Resource {
-        MEMORY_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
-        LIVE_HEAP_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
-        OUTSIDE_HEAP_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
-        COMPILED_CODE_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
-        METASPACE_KIB(GrowthLimit.ofMedian(0.10, 16 * 1024)),
-        THREADS(GrowthLimit.ofMedian(0.02, 3)),
-        /** Their number swings: Kafka's clients connect anew after a stall, and close idle connections after nine minutes. */
-        SOCKETS(GrowthLimit.ofLowest(0.02, 8)),
-        OTHER_OPEN_FILES(GrowthLimit.ofMedian(0.02, 8));
+        MEMORY_KIB(0.10, 16 * 1024),
+        LIVE_HEAP_KIB(0.10, 16 * 1024),
+        OUTSIDE_HEAP_KIB(0.10, 16 * 1024),
+        COMPILED_CODE_KIB(0.10, 16 * 1024),
+        METASPACE_KIB(0.10, 16 * 1024),
+        THREADS(0.02, 3),
+        OPEN_FILES(0.02, 8);
 
-        private final GrowthLimit limit;
+        private final double share;
+        private final long amount;
 
-        Resource(GrowthLimit limit) {
-            this.limit = limit;
+        Resource(double share, long amount) {
+            this.share = share;
+            this.amount = amount;
         }
     }
 
     private record Series(Role role, Resource resource) {}
 
+    private static final int QUARTERS = 4;
+
     /** Few, because each forces a collection, which also closes files that were forgotten. */
-    private static final int HEAP_SAMPLES = 3 * GrowthLimit.QUARTERS;
+    private static final int HEAP_SAMPLES = 3 * QUARTERS;
 
     private final List<NodeProcess> processes = new ArrayList<>();
     private final Map<Series, List<Long>> samples = new LinkedHashMap<>();
@@ -87,18 +88,48 @@ final class Footprints {
         return sums;
     }
 
+    /** How many of the open files are sockets. This only helps to explain a rise of their number. */
+    long countSockets() throws IOException {
+        long sockets = 0;
+        for (NodeProcess process : processes) {
+            try (Stream<Path> files = Files.list(Path.of("/proc", String.valueOf(process.pid()), "fd"))) {
+                sockets += files.filter(Footprints::isSocket).count();
+            }
+        }
+        return sockets;
+    }
+
+    private static boolean isSocket(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+
+    /** Compares the median of the last quarter of the samples with that of the second. The first is for warming up. */
     void requireNoGrowth() {
         List<String> grown = new ArrayList<>();
         samples.forEach((series, values) -> {
-            GrowthLimit limit = series.resource().limit;
-            String line = "soak: %s: %s %d, then %d"
-                    .formatted(series.role(), series.resource(), limit.early(values), limit.late(values));
+            assertThat(values).as("samples").hasSizeGreaterThanOrEqualTo(QUARTERS);
+            long early = median(values, 1);
+            long late = median(values, QUARTERS - 1);
+            Resource resource = series.resource();
+            String line = "soak: %s: %s %d, then %d".formatted(series.role(), resource, early, late);
             System.out.println(line);
-            if (limit.isExceededBy(values)) {
+            if (late > early * (1 + resource.share) + resource.amount) {
                 grown.add(line);
             }
         });
         assertThat(grown).as("what has grown").isEmpty();
+    }
+
+    private static long median(List<Long> values, int quarter) {
+        List<Long> sorted =
+                values.subList(values.size() * quarter / QUARTERS, values.size() * (quarter + 1) / QUARTERS).stream()
+                        .sorted()
+                        .toList();
+        return sorted.get(sorted.size() / 2);
     }
 
     private static Map<Resource, Long> read(long pid) throws IOException {
@@ -107,24 +138,10 @@ final class Footprints {
         // Without mapped files, which the kernel may drop at any time.
         values.put(Resource.MEMORY_KIB, status(process, "RssAnon:") + status(process, "VmSwap:"));
         values.put(Resource.THREADS, status(process, "Threads:"));
-        values.put(Resource.SOCKETS, 0L);
-        values.put(Resource.OTHER_OPEN_FILES, 0L);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
-            for (Path file : files) {
-                kindOf(file).ifPresent(kind -> values.merge(kind, 1L, Long::sum));
-            }
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            values.put(Resource.OPEN_FILES, files.count());
         }
         return values;
-    }
-
-    /** Empty if it has been closed since it was listed. */
-    private static Optional<Resource> kindOf(Path descriptor) throws IOException {
-        try {
-            boolean isSocket = Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
-            return Optional.of(isSocket ? Resource.SOCKETS : Resource.OTHER_OPEN_FILES);
-        } catch (NoSuchFileException closed) {
-            return Optional.empty();
-        }
     }
 
     private static long status(Path process, String field) throws IOException {

@@ -69,7 +69,9 @@ class SoakIT {
     @Test
     void nothingGrowsWithoutKills() throws Exception {
         Footprints footprints = new Footprints(cluster.visible(), LENGTH);
-        soak(faults.withoutKills(), () -> "; all nodes " + footprints.sample());
+        soak(
+                faults.withoutKills(),
+                () -> "; all nodes " + footprints.sample() + ", sockets " + footprints.countSockets());
         footprints.requireNoGrowth();
         cluster.proveNobodyFencedBut();
     }
