@@ -235,8 +235,8 @@ final class LabNodes implements VisibleMachines {
     }
 
     private static NodeProcess identify(String node, ProcessIdentity process) {
-        Optional<String> guest = Markers.valueOf(process.pid(), Markers.GUEST);
-        if (guest.isPresent() && Markers.valueOf(process.pid(), Markers.PROOF).isEmpty()) {
+        Optional<String> guest = Markers.guestOf(process.pid());
+        if (guest.isPresent()) {
             return new NodeProcess(node, process, Role.GUEST, guest.get());
         }
         String commandLine = commandLine(process);

@@ -35,6 +35,15 @@ public final class Markers {
         return valueIn(environment, variable);
     }
 
+    /**
+     * The guest that this process is a part of, on any machine. A probe, a snapshot's hook and the copy in a backup's proof also carry
+     * the guest's name. Only what a guard has started carries {@link #MACHINE} too.
+     */
+    public static Optional<String> guestOf(int pid) {
+        String environment = environmentOf(pid);
+        return valueIn(environment, MACHINE).isPresent() ? valueIn(environment, GUEST) : Optional.empty();
+    }
+
     /** The guest this process was started for on {@code machine}, if its environment says so. */
     public static Optional<String> guestOn(String machine, int pid) {
         String environment = environmentOf(pid);

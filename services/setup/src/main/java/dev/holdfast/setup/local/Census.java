@@ -78,9 +78,7 @@ final class Census {
 
     private void add(Map<ProcessIdentity, NodeProcess> found, ProcessIdentity identity) {
         found.computeIfAbsent(identity, process -> {
-            // The copy in a backup's proof has its guest's name, but is not the guest.
-            boolean isCopy = Markers.valueOf(process.pid(), Markers.PROOF).isPresent();
-            String guest = isCopy ? null : Markers.valueOf(process.pid(), Markers.GUEST).orElse(null);
+            String guest = Markers.guestOf(process.pid()).orElse(null);
             return new NodeProcess(node, process, guest == null ? Role.OTHER : Role.GUEST, guest);
         });
     }
