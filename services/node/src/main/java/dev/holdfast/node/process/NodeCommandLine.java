@@ -46,6 +46,8 @@ public record NodeCommandLine(JavaProgram program, NodeFolder folder) {
                 HEAP, "-Xms64m", "-XX:+UseSerialGC", "-Xss512k",
                 // By default the heap keeps the size of its highest peak, unless 70 % of it stay free.
                 "-XX:MaxHeapFreeRatio=50", "-XX:-ShrinkHeapInSteps",
+                // The C library keeps freed pages that lie between used ones, unless it is asked to give them back.
+                "-XX:TrimNativeHeapInterval=60000",
                 // A few hundred requests a second need no optimising compiler, and it takes the processor for minutes
                 // after each start and at each failover, when code runs that never ran before.
                 "-XX:TieredStopAtLevel=1",
