@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -200,6 +201,19 @@ final class LabNodes implements VisibleMachines {
     @Override
     public void heal() {
         NODES.forEach(node -> runIfOn(node, "iptables -F INPUT"));
+    }
+
+    /**
+     * Waits until each broker knows of the connections that its clients closed during a cut. TCP repeats that news at doubling
+     * intervals, so it can arrive as long after the repair as the cut lasted. Until then, the broker holds both old and new sockets.
+     */
+    void awaitClosedConnections() {
+        String toKafka =
+                Traffic.KAFKA.ports().stream().map(port -> "dport = :" + port).collect(Collectors.joining(" or "));
+        String list = "ss --tcp --numeric --no-header state fin-wait-1 '( " + toKafka + " )'";
+        for (String node : NODES) {
+            lab.run(node, "while closing=$(%s) || exit; [ -n \"$closing\" ]; do sleep 0.5; done".formatted(list));
+        }
     }
 
     private void forEachRule(String from, String to, Traffic traffic, String command) {

@@ -1,6 +1,7 @@
 package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.holdfast.backup.TestTarget;
 import java.time.Duration;
@@ -69,11 +70,12 @@ class SoakIT {
     @Test
     void nothingGrowsWithoutKills() throws Exception {
         Footprints footprints = new Footprints(cluster.visible(), LENGTH);
-        soak(
-                faults.withoutKills(),
-                () -> "; all nodes " + footprints.sample() + ", sockets " + footprints.countSockets());
-        footprints.requireNoGrowth();
-        cluster.proveNobodyFencedBut();
+        LabNodes nodes = (LabNodes) cluster.machines();
+        soak(faults.withoutKills(), () -> {
+            nodes.awaitClosedConnections();
+            return "; all nodes " + footprints.sample() + ", sockets " + footprints.countSockets();
+        });
+        assertAll(footprints::requireNoGrowth, cluster::proveNobodyFencedBut);
     }
 
     /** Every kind comes once before any comes again. */
