@@ -22,21 +22,21 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
   keepDivergent: none
   freeze:
   - quiesce
-  thaw: *id001
+  thaw: []
   hookTimeout: 10s
   onHookFailure: take
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 10s
@@ -79,21 +79,21 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
   keepDivergent: none
   freeze:
   - quiesce
-  thaw: *id001
+  thaw: []
   hookTimeout: 10s
   onHookFailure: take
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 10s
@@ -135,21 +135,21 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
   keepDivergent: none
   freeze:
   - quiesce
-  thaw: *id001
+  thaw: []
   hookTimeout: 10s
   onHookFailure: take
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 10s
@@ -191,21 +191,21 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
   keepDivergent: none
   freeze:
   - quiesce
-  thaw: *id001
+  thaw: []
   hookTimeout: 10s
   onHookFailure: take
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 10s
@@ -255,7 +255,7 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
@@ -263,8 +263,8 @@ replication:
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 2m
@@ -308,7 +308,7 @@ restart:
   relocationWindow: 1h
 replication:
   interval: 1m
-  targets: &id001 []
+  targets: []
   maxPause: 500ms
   keep: 3
   keepTargets: 3
@@ -316,8 +316,8 @@ replication:
 maxDataLoss: none
 requestedState: started
 nodes:
-  allowed: *id001
-  preferred: *id001
+  allowed: []
+  preferred: []
   failback: false
   leaveUnfitPool: true
 stopGrace: 2m

@@ -44,6 +44,11 @@ public final class YamlText {
     }
 
     private static String dump(Map<String, Object> fields, FlowStyle style) {
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(style).build()).dumpToString(fields);
+        // Empty lists are one object in Java. As aliases, an edit of the first would change them all.
+        DumpSettings settings = DumpSettings.builder()
+                .setDefaultFlowStyle(style)
+                .setDereferenceAliases(true)
+                .build();
+        return new Dump(settings).dumpToString(fields);
     }
 }
