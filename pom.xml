@@ -13,30 +13,30 @@
   <modules>
     <module>schemas</module>
     <module>services/core</module>
-    <module>services/encoding</module>
-    <module>services/spec</module>
-    <module>services/audit</module>
-    <module>services/messaging</module>
+    <module>services/lib/encoding</module>
+    <module>services/lib/spec</module>
+    <module>services/lib/audit</module>
+    <module>services/lib/messaging</module>
     <module>lab/simulator</module>
-    <module>services/host</module>
-    <module>services/storage</module>
-    <module>services/qemu</module>
-    <module>services/probe</module>
+    <module>services/lib/host</module>
+    <module>services/lib/storage</module>
+    <module>services/lib/qemu</module>
+    <module>services/lib/probe</module>
     <module>services/guard</module>
-    <module>services/cluster</module>
-    <module>services/view</module>
+    <module>services/lib/cluster</module>
+    <module>services/lib/view</module>
     <module>services/heartbeat</module>
     <module>services/quorum</module>
     <module>services/replication</module>
     <module>services/recovery</module>
-    <module>services/broker</module>
+    <module>services/lib/broker</module>
     <module>services/fencing</module>
     <module>services/alerts</module>
     <module>services/backup</module>
     <module>services/node</module>
     <module>infra/confluent-client</module>
-    <module>services/operations</module>
-    <module>services/setup</module>
+    <module>services/lib/operations</module>
+    <module>services/lib/setup</module>
     <module>services/console</module>
     <module>services/cli</module>
     <module>lab/commands</module>

@@ -64,7 +64,7 @@
             <!-- SchemaRegistryIT fetches a real registry as RegistryClientIT does, into the same folder. -->
             <maven.home>${maven.home}</maven.home>
             <maven.mode>offline=${settings.offline}</maven.mode>
-            <registry.folder>${project.basedir}/../services/operations/target</registry.folder>
+            <registry.folder>${project.basedir}/../services/lib/operations/target</registry.folder>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -116,7 +116,7 @@ class RoomsTest {
     }
 
     static Stream<String> product() {
-        return Stream.concat(Stream.of("schemas"), modulesIn("services"));
+        return Stream.concat(Stream.of("schemas"), Stream.concat(modulesIn("services"), modulesIn("services/lib")));
     }
 
     static Stream<String> rooms() {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** What Surefire and Failsafe have reported. They count a skipped test as no failure. */
 final class MavenReports {
 
-    /** Down to the reports of a module in services/. */
-    private static final int DEPTH = 5;
+    /** Down to the reports of a module in services/lib. */
+    private static final int DEPTH = 6;
 
     private static final Pattern SKIP = Pattern.compile(
             "<testcase name=\"([^\"]*)\" classname=\"([^\"]*)\"[^>]*>\\s*<skipped((?s:.{0,400}?))(?:/>|\\R|</skipped>)");

@@ -107,7 +107,7 @@ class GateTest {
     @Test
     void aTestThatMavenSkippedFailsTheGate() throws Exception {
         junitDoes(PASSES);
-        checkout.write("services/one/target/surefire-reports/TEST-QuickTest.xml", """
+        checkout.write("services/lib/one/target/surefire-reports/TEST-QuickTest.xml", """
                 <testcase name="backsUp" classname="QuickTest" time="0">
                   <skipped type="org.opentest4j.TestAbortedException"><![CDATA[Assumption failed: no restic
                   ]]></skipped>
