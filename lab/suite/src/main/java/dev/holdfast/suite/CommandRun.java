@@ -81,8 +81,11 @@ final class CommandRun {
         if (exitCode == 0 && summary.isEmpty() && unit.command().contains("infra/ci/junit ")) {
             return new Ending(Outcome.FAILED, took, "its JVM ended before its tests did", output);
         }
+        boolean nonePassed = summary.filter(line -> line.startsWith("0 passed")).isPresent();
         if (exitCode == 0) {
-            return new Ending(Outcome.PASSED, took, "", output);
+            return nonePassed
+                    ? new Ending(Outcome.UNTESTED, took, "no test ran: none was found", output)
+                    : new Ending(Outcome.PASSED, took, "", output);
         }
         String lastLine = output.isEmpty() ? "" : ": " + output.getLast();
         if (exitCode != EXIT_SKIPPED && exitCode != EXIT_NOT_FOUND) {
@@ -93,16 +96,19 @@ final class CommandRun {
         if (skips.isEmpty() || exitCode == EXIT_NOT_FOUND) {
             return new Ending(Outcome.SKIPPED, took, "exit code " + exitCode + lastLine, output);
         }
-        return skips.stream()
+        Optional<String> avoidable = skips.stream()
                 .filter(skip -> unavailable.isEmpty()
                         || !unavailable.get().matcher(skip).find())
-                .findFirst()
-                .map(skip -> new Ending(Outcome.SKIPPED, took, skip, output))
-                .orElseGet(() -> new Ending(
-                        Outcome.PASSED,
-                        took,
-                        summary.orElse(skips.size() + " skipped") + ", as " + skips.getFirst(),
-                        output));
+                .findFirst();
+        if (avoidable.isPresent()) {
+            return new Ending(Outcome.SKIPPED, took, avoidable.get(), output);
+        }
+        if (summary.isEmpty() || nonePassed) {
+            // Without the test's name, which would push the reason out of the note.
+            String reason = skips.getFirst().replaceFirst(".*Assumption failed: ", "");
+            return new Ending(Outcome.UNTESTED, took, "no test ran: " + reason, output);
+        }
+        return new Ending(Outcome.PASSED, took, summary.get() + ", as " + skips.getFirst(), output);
     }
 
     /** The rest of each line that begins so. */

@@ -13,6 +13,7 @@ enum Status {
     OUTDATED,
     FAILED,
     SKIPPED,
+    UNTESTED,
     NEVER_RUN;
 
     /** @param since instead of asking what has changed, a pass counts if it is at or after this commit */
@@ -24,6 +25,7 @@ enum Status {
         return switch (result.outcome()) {
             case FAILED -> FAILED;
             case SKIPPED -> SKIPPED;
+            case UNTESTED -> UNTESTED;
             case PASSED -> {
                 if (!holds(unit, result, repository, since)) {
                     yield OUTDATED;

@@ -46,7 +46,7 @@ class SuiteTest {
     @Test
     void aSkipIsAPassOnlyIfTheUnitNamesEveryThingThatIsMissing() throws Exception {
         Checkout checkout = checkout("""
-                named   | 1m | one | echo 'skipped: no KVM'; exit 77 | no KVM|no TPM
+                named   | 1m | one | echo 'skipped: no KVM'; echo '1 passed, 0 failed, 1 skipped'; exit 77 | no KVM|no TPM
                 unnamed | 1m | one | echo 'skipped: no KVM'; echo 'skipped: no QEMU'; exit 77 | no KVM
                 silent  | 1m | one | exit 77 | .*
                 """);
@@ -56,6 +56,26 @@ class SuiteTest {
         assertThat(checkout.suite("--status").text())
                 .contains("named passed", "silent skipped")
                 .containsPattern("unnamed skipped .* no QEMU");
+    }
+
+    @Test
+    void aUnitInWhichNoTestRanHasNotPassedAndStaysDue() throws Exception {
+        Checkout checkout = checkout("""
+                all   | 1m | one | echo 'skipped: UiIT#opens(): Assumption failed: no image'; $SAYS 1 skipped; exit 77 | no image
+                plain | 1m | one | echo 'skipped: no KVM'; exit 77 | no KVM
+                empty | 1m | one | $SAYS 0 skipped
+                """.replace("$SAYS", "echo 0 passed, 0 failed,"));
+
+        assertThat(checkout.suite("--for", "60m").code()).isEqualTo(1);
+
+        Checkout.Said status = checkout.suite("--status");
+        assertThat(status.code()).isEqualTo(1);
+        assertThat(status.text())
+                .containsPattern("all untested .* no test ran: no image")
+                .containsPattern("plain untested .* no test ran: no KVM")
+                .containsPattern("empty untested .* no test ran: none was found")
+                .contains("3 units: 3 untested");
+        assertThat(checkout.suite("--for", "60m", "--dry-run").text()).contains("3 units are to run");
     }
 
     @Test
