@@ -36,6 +36,7 @@ record AllowedImports(Map<String, List<String>> rooms) {
         if (!name.startsWith(OURS)) {
             return isIn(name, "java")
                     || isIn(name, "javax")
+                    || isIn(name, "org.jspecify")
                     || allowed.stream().anyMatch(each -> isIn("/" + name, each));
         }
         return roomOf(name)
