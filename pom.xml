@@ -5,7 +5,7 @@
 
   <groupId>dev.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
   <description>An event-sourced high-availability cluster manager on Apache Kafka.</description>
@@ -81,6 +81,9 @@
     <junit.version>6.1.3</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <assertj.version>3.27.7</assertj.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <error-prone.version>2.53.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <!--
       Surefire and Failsafe of every module leave out what is tagged so: @Tag("long"), which profile "all" runs too,
@@ -192,6 +195,7 @@
         <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe.version}</version><scope>test</scope>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
@@ -199,7 +203,20 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <!-- Only annotations, so core and the guard still run without a library. -->
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+  </dependencies>
+
   <profiles>
+    <profile>
+      <!-- infra/ci/lint-nulls takes these as plugins of its own javac. No build uses them. -->
+      <id>null-checker</id>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- With -Dgroups=long only what a plain build leaves out. -->
       <id>all</id>
@@ -313,7 +330,7 @@
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
-          <!-- This and the next are run by infra/ci/lint, which names the files. -->
+          <!-- This and the next are run by infra/ci/lint-style, which names the files. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>

@@ -28,6 +28,7 @@ class AptRepositoryIT {
     private static final String KEYRING = "/etc/apt/keyrings/holdfast.asc";
     private static final String APT = "apt-get -q -y -o Dpkg::Options::=--force-unsafe-io ";
     private static final String RELEASE = Releases.CURRENT.toString();
+    private static final String GUARD_RUNS = "grep -qsa 'Guard[M]ain' /proc/[0-9]*/cmdline";
     private static final int APT_FAILED = 100;
     private static final Map<String, String> FORMER_PAGES = Map.of(
             "console-access.md", "console.md",
@@ -42,10 +43,13 @@ class AptRepositoryIT {
     static Path folder;
 
     private static String lastRelease;
+    private static String olderRelease;
 
     @BeforeAll
     static void aSignedRepository() throws Exception {
         lastRelease =
+                onHost(0, "infra/ci/old-package 37155f88").lines().toList().getLast();
+        olderRelease =
                 onHost(0, "infra/ci/old-package 50a56ebb").lines().toList().getLast();
         onHost(0, "mkdir -m 700 $GNUPGHOME");
         for (String key : List.of(KEY, "stranger@holdfast.invalid")) {
@@ -64,8 +68,8 @@ class AptRepositoryIT {
     void aFreshDebianThatKnowsOnlyThisRepository() throws Exception {
         onHost(
                 0,
-                "docker run -d --init --network none --name %s -v %s:/srv/holdfast:ro -v %s:/srv/0.3:ro %s sleep 1800"
-                        .formatted(CONTAINER, repository(), lastRelease, NeedsDocker.Condition.base()));
+                "docker run -d --init --net none --name %s -v %s:/srv/holdfast:ro -v %s:/srv/0.4:ro -v %s:/srv/0.3:ro %s sleep 1800"
+                        .formatted(CONTAINER, repository(), lastRelease, olderRelease, NeedsDocker.Condition.base()));
         in(0, "rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /opt/java");
         in(
                 0,
@@ -97,16 +101,13 @@ class AptRepositoryIT {
 
     @Test
     void aptUpgradesTheLastRelease() throws Exception {
-        in(0, APT + "install /srv/0.3/holdfast_amd64.deb /srv/0.3/holdfast-lab.deb");
-        assertThat(in(0, "holdfast --version")).contains("0.1.0-SNAPSHOT");
-        in(
-                0,
-                "holdfast init --data /var/lib/holdfast/try --address=a=127.0.0.1 --address=b=127.0.0.2 --address=c=127.0.0.3");
-        in(0, "find /var/lib/holdfast -type f -exec sha256sum {} + > /tmp/sums");
+        installAndStartANode("0.4");
+        assertThat(in(0, "holdfast --version")).startsWith("holdfast 0.4.0\n");
+        in(0, "sha256sum /var/lib/holdfast/try/*/node.yaml /var/lib/holdfast/try/cluster.yaml > /tmp/sums");
 
-        // "upgrade" keeps it back here: 0.4 begins to recommend libssl3, which this Debian lacks.
-        in(0, APT + "update && " + APT + "install holdfast");
+        in(0, APT + "update && " + APT + "upgrade");
 
+        in(0, GUARD_RUNS);
         assertThat(installed()).containsExactly("holdfast amd64 " + RELEASE, "holdfast-lab all " + RELEASE);
         assertThat(in(0, "holdfast --version")).startsWith("holdfast " + RELEASE + "\n");
         in(0, "sha256sum --quiet --check /tmp/sums");
@@ -117,9 +118,38 @@ class AptRepositoryIT {
     }
 
     @Test
+    void aptUpgradesAnOlderReleaseOnlyOnceItsNodeIsStopped() throws Exception {
+        installAndStartANode("0.3");
+        in(0, "sha256sum /usr/bin/holdfast /usr/lib/holdfast/lib/*.jar > /tmp/sums");
+        List<String> before = installed();
+
+        assertThat(in(APT_FAILED, APT + "update && " + APT + "install holdfast"))
+                .contains("Upgrade to " + Releases.OLDEST_PEER + " first, or stop all nodes");
+
+        assertThat(installed()).isEqualTo(before);
+        in(0, "sha256sum --quiet --check /tmp/sums && " + GUARD_RUNS);
+
+        in(0, "kill $(cat /tmp/node.pid) && timeout 120 sh -c \"while " + GUARD_RUNS + "; do sleep 1; done\"");
+        in(0, "find /var/lib/holdfast -name '*.yaml' -exec sha256sum {} + > /tmp/sums");
+        in(0, APT + "install holdfast");
+
+        assertThat(installed()).containsExactly("holdfast amd64 " + RELEASE, "holdfast-lab all " + RELEASE);
+        in(0, "sha256sum --quiet --check /tmp/sums");
+    }
+
+    private static void installAndStartANode(String release) throws Exception {
+        in(0, APT + "install /srv/%s/holdfast_amd64.deb /srv/%<s/holdfast-lab.deb".formatted(release));
+        in(
+                0,
+                "holdfast init --data /var/lib/holdfast/try --address=a=127.0.0.1 --address=b=127.0.0.2 --address=c=127.0.0.3");
+        in(0, "holdfast node run /var/lib/holdfast/try/a > /tmp/node.log 2>&1 & echo $! > /tmp/node.pid");
+        in(0, "timeout 60 sh -c \"until " + GUARD_RUNS + "; do sleep 1; done\" || { cat /tmp/node.log; false; }");
+    }
+
+    @Test
     void onAmd64ThePackageWithJavaReplacesThatWithout() throws Exception {
         // This Debian lacks procps.
-        in(0, "dpkg --force-unsafe-io --force-depends -i /srv/0.3/holdfast.deb");
+        in(0, "dpkg --force-unsafe-io --force-depends -i /srv/0.4/holdfast.deb");
 
         in(0, APT + "update && " + APT + "install holdfast");
 

@@ -33,6 +33,11 @@ final class FirstRelease {
         return built("50a56ebb");
     }
 
+    /** Release 0.4, the only one whose nodes run beside this one. */
+    static FirstRelease last() throws IOException, InterruptedException {
+        return built("37155f88");
+    }
+
     private static FirstRelease built(String commit) throws IOException, InterruptedException {
         boolean offline = "offline=true".equals(System.getProperty("maven.mode"));
         String said = Command.run(ExitCode.OK, ROOT, List.of("env", "MAVEN_OFFLINE=" + offline, "infra/ci/old-release", commit));

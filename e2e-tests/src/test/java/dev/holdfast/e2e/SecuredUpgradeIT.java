@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that the first release made with access control gets all that a new one has, while it runs. */
+/** A cluster that the first release made with access control is stopped and upgraded, and then gets all that a new one has. */
 @Tag("release")
 class SecuredUpgradeIT {
 
@@ -19,23 +19,16 @@ class SecuredUpgradeIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 
     @Test
-    void itGoesOverNodeByNodeAndThenShutsOutAMachineThatRuns() throws Exception {
+    void itIsUpgradedAndThenShutsOutAMachineThatRuns() throws Exception {
         FirstRelease old = FirstRelease.built();
         Path data = Files.createDirectories(Path.of("target", "e2e", "secured-" + System.nanoTime()).toAbsolutePath()).resolve("data");
         SharedMachines.end();
         old.holdfast(ExitCode.OK, data, "up", "--secure", "--profile", "default", "--timeout", "5m");
         old.holdfast(ExitCode.OK, data, "guest", "add", "infra/examples/web-server.yaml");
+        old.holdfast(ExitCode.OK, data, "down");
         try (TestCluster cluster = TestCluster.onData(data, GUEST)) {
             cluster.keepFromOthers();
             ClusterConfig config = cluster.machines().config();
-            assertThat(cluster.holdfast(ExitCode.FAILED, "security", "enable")).contains("has not reached a, b, c");
-            for (String node : config.nodes()) {
-                copy(cluster);
-                cluster.holdfast(ExitCode.OK, "node", "drain", data.resolve(node).toString());
-                cluster.holdfast(ExitCode.OK, "node", "stop", node);
-                cluster.start(node);
-                cluster.awaitLive(node);
-            }
 
             cluster.holdfast(ExitCode.OK, "security", "enable");
             copy(cluster);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * What a released version stored opens whole. In each folder a web server was declared, its node lost power, the other nodes took
  * over, and the cluster was stopped in order. PullThePlugIT goes on with that of 0.1, commit 0de7403.
+ * StoredSecureClusterIT has the folder of 0.4.
  */
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -18,7 +18,7 @@ class StuckReleaseIT {
     private static final Duration WATCHED = Duration.ofSeconds(10);
 
     @Test
-    void oneUpdatedNodeGetsPastTwoMegabytesAndAnUpdatedClusterPastAHundred() throws Exception {
+    void theUpdatedClusterGetsPastTwoMegabytesAndPastAHundred() throws Exception {
         Path folder = Files.createDirectories(
                 Path.of("target", "e2e", "stuck-" + System.nanoTime()).toAbsolutePath());
         Path data = folder.resolve("data");
@@ -32,14 +32,10 @@ class StuckReleaseIT {
                 assertThat(decisions.take()).as("the older release is stuck").isGreaterThan(WATCHED.dividedBy(2));
             }
 
-            String updated = new Leaders(cluster).awaitController().equals("c") ? "b" : "c";
-            cluster.kill(updated);
-            cluster.start(updated);
-            PackedRecords.awaitRefused(cluster, small);
-
             String large = PackedRecords.send(cluster, TopicCatalogue.CLUSTER_SETTINGS, "zstd", 100);
             cluster.kill("a", "b", "c");
             cluster.bringUp();
+            PackedRecords.awaitRefused(cluster, small);
             PackedRecords.awaitRefused(cluster, large);
 
             assertThat(cluster.ask(new OperatorCommand.RequestStart("none")).text())

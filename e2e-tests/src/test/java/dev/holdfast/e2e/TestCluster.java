@@ -126,12 +126,12 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts three nodes with profile fast on data of an older release, with a guest of that name among it. */
     static TestCluster onData(Path data, String guest) {
-        return new TestCluster(data.getParent(), SharedMachines.on(data, data.resolveSibling("evidence")), guest).started(_ -> { });
+        return on(SharedMachines.on(data, data.resolveSibling("evidence")), guest);
     }
 
-    /** As {@link #withDatabase(String, Duration)}, on nodes that an older release has started. */
-    static TestCluster withDatabaseOn(Path data, String name, Duration interval) {
-        return withDatabase(onData(data, name), interval, RestartPolicy.DEFAULT);
+    /** As {@link #onData}, on nodes of which some may run already. */
+    static TestCluster on(LocalMachines machines, String guest) {
+        return new TestCluster(machines.data().getParent(), machines, guest).started(_ -> { });
     }
 
     /** As {@link #withDatabase(String, Duration)}, with access control. */

@@ -13,10 +13,12 @@ public enum RulesVersion {
     /** The rules of release 0.3. */
     V3,
     /** The rules of release 0.4, the first that the log states. Decisions carry the code of their reason. */
-    V4;
+    V4,
+    /** The rules of release 0.5. */
+    V5;
 
     /** The rules of this release. */
-    public static final RulesVersion NEWEST = V4;
+    public static final RulesVersion NEWEST = V5;
 
     public int number() {
         return Integer.parseInt(name().substring(1));

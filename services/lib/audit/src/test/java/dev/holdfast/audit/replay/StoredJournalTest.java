@@ -22,6 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  *       maintenance, and the cluster had a cold start.
  *   <li>0.3, commit 50a56ebb: one guest started after the web server and followed it, and one kept apart from it. A named snapshot
  *       was taken, a rule and a command were refused, and the cluster was disarmed and armed.
+ *   <li>0.4, commit 37155f88: the cluster had access control and required a second factor. A mirrored VM was imported and backed
+ *       up, migrated live, was stopped and started, and failed over to its mirror. A guest crashed until it was in error, and was
+ *       cleared. Another was stopped and removed. A node was in maintenance, and the cluster was disarmed and armed.
  * </ul>
  *
  * <p>If this fails, a rule has changed for inputs that an older release wrote: put the change behind a {@link RulesVersion}.
@@ -29,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredJournalTest {
 
     @ParameterizedTest
-    @CsvSource({"0de7403, 42, V2", "bda7e458, 190, V2", "50a56ebb, 68, V3"})
+    @CsvSource({"0de7403, 42, V2", "bda7e458, 190, V2", "50a56ebb, 68, V3", "37155f88, 210, V4"})
     void aJournalOfAnEarlierReleaseReplaysWithoutAMismatch(
             String commit, long decisions, RulesVersion rules, @TempDir Path folder) throws IOException {
         Path file = folder.resolve("stored.journal");

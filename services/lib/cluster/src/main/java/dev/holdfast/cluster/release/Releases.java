@@ -16,8 +16,9 @@ public final class Releases {
     /**
      * The oldest release whose nodes can run beside this one, and to which a node can go back before {@code schemas register}.
      * Raise it when this release stops speaking with older nodes. Their stopped folders must still open.
+     * The package's {@code preinst} names the same release.
      */
-    public static final Version OLDEST_PEER = Version.parse("0.1");
+    public static final Version OLDEST_PEER = Version.parse("0.4");
 
     /** The releases that report no version, newest first. The list is complete. */
     static final List<Unnumbered> UNNUMBERED = List.of(

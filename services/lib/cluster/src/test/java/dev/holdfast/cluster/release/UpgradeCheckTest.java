@@ -65,13 +65,17 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void thisReleaseRunsBesideAllEarlierOnesAtOnce() {
+    void thisReleaseRunsBesideTheLastOneOnly() {
         UpgradeCheck ours = new UpgradeCheck(Releases.CURRENT, Releases.OLDEST_PEER, _ -> true);
+        VersionReport last = report("0.4.0", "0.1");
 
-        assertThat(ours.refusal(
-                        Optional.empty(),
-                        () -> Map.of("b", report("0.1", "0.1"), "c", report("0.2", "0.1"), "d", report("0.3", "0.1"))))
-                .isEmpty();
+        assertThat(ours.refusal(Optional.empty(), () -> Map.of("b", last))).isEmpty();
+        for (String older : List.of("0.1", "0.2", "0.3")) {
+            assertThat(ours.refusal(Optional.of(last), () -> Map.of("b", last, "c", report(older, "0.1"))))
+                    .get()
+                    .asString()
+                    .contains("node c runs Holdfast " + older, "Upgrade to 0.4 first, or stop all nodes");
+        }
     }
 
     private Optional<String> beside(VersionReport peer) {

@@ -2,6 +2,7 @@ package dev.holdfast.view.overview;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.release.NodeVersions;
+import dev.holdfast.cluster.release.Releases;
 import dev.holdfast.view.read.Notice;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
@@ -56,9 +57,15 @@ public record Versions(Map<String, Version> byNode) {
                 .filter(node -> !nodes.get(newest).contains(node))
                 .sorted()
                 .collect(Collectors.joining(", "));
+        boolean isSupported =
+                newest.compareTo(Releases.OLDEST_PEER) <= 0 || nodes.lastKey().compareTo(Releases.OLDEST_PEER) >= 0;
+        String remedy = isSupported
+                ? "upgrade %s to %s, one node at a time".formatted(older, newest)
+                : "stop %s, and start them with %s, which needs %s or later on all running nodes"
+                        .formatted(older, newest, Releases.OLDEST_PEER);
         return Optional.of(new Notice(
                 "versions",
                 "nodes run different versions: " + all,
-                "upgrade " + older + " to " + newest + ", one node at a time. Then run './holdfast schemas register'"));
+                remedy + ". Then run './holdfast schemas register'"));
     }
 }
