@@ -124,7 +124,7 @@ class AptRepositoryIT {
         List<String> before = installed();
 
         assertThat(in(APT_FAILED, APT + "update && " + APT + "install holdfast"))
-                .contains("Upgrade to " + Releases.OLDEST_PEER + " first, or stop all nodes");
+                .contains("Upgrade to " + Releases.OLDEST_PEER + " first", "or stop all nodes");
 
         assertThat(installed()).isEqualTo(before);
         in(0, "sha256sum --quiet --check /tmp/sums && " + GUARD_RUNS);
@@ -135,6 +135,16 @@ class AptRepositoryIT {
 
         assertThat(installed()).containsExactly("holdfast amd64 " + RELEASE, "holdfast-lab all " + RELEASE);
         in(0, "sha256sum --quiet --check /tmp/sums");
+    }
+
+    @Test
+    void aptAlsoRefusesIfTheLastReleaseIsInstalledButTheOlderNodeStillRuns() throws Exception {
+        installAndStartANode("0.3");
+        in(0, APT + "install /srv/0.4/holdfast_amd64.deb /srv/0.4/holdfast-lab.deb");
+
+        assertThat(in(APT_FAILED, APT + "update && " + APT + "install holdfast")).contains("restart the node");
+
+        assertThat(installed()).containsExactly("holdfast amd64 0.4.0", "holdfast-lab all 0.4.0");
     }
 
     private static void installAndStartANode(String release) throws Exception {

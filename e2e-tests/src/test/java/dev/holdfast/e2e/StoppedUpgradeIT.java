@@ -39,6 +39,22 @@ class StoppedUpgradeIT {
         refuseThenUpgrade(FirstRelease.second(), "0.2");
     }
 
+    /** Release 0.4 knows most of the schemas that are not in force then, but not all. */
+    @Test
+    void theSchemasAreNotRegisteredBesideTheLastReleaseIfItsOwnNeverWere() throws Exception {
+        Files.createDirectories(data.resolveSibling("evidence"));
+        SharedMachines.end();
+        FirstRelease.third().holdfast(ExitCode.OK, data, "up", "--profile", "fast");
+        FirstRelease.third().holdfast(ExitCode.OK, data, "down");
+        FirstRelease.last().holdfast(ExitCode.OK, data, "up");
+        try (TestCluster cluster = TestCluster.onData(data, GUEST)) {
+            cluster.keepFromOthers();
+
+            assertThat(cluster.holdfast(ExitCode.FAILED, "schemas", "register"))
+                    .contains("node a runs an older release", "Nothing was written");
+        }
+    }
+
     /** No stored folder has a pool. */
     @Nested
     class OnZfs {

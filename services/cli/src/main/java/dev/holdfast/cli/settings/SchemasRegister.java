@@ -61,7 +61,7 @@ final class SchemasRegister extends Verb {
             without.forEach(node -> requireOff(access, node));
             RegisteredSchemas before = access.registeredSchemas().orElseThrow(() -> Failure.noAnswer(
                     "the first start of the cluster did not finish. Run './holdfast up' to continue"));
-            requireAllNodesKnow(config, newest(before, catalogue));
+            requireAllNodesKnow(config, notInForce(before, catalogue));
             RegisteredSchemas given = config.registryUrl()
                     .map(url -> registeredAt(url, catalogue, before.version() + 1))
                     .orElseGet(() -> RegisteredSchemas.byContent(catalogue, before.version() + 1));
@@ -111,22 +111,19 @@ final class SchemasRegister extends Verb {
         write(access, new RegisteredSchemas(before.version() + 1, url, all));
     }
 
-    /** A schema of this build that is not in force; empty if all are. Who knows one of a release knows all of it. */
-    private static Optional<PublishedSchema> newest(RegisteredSchemas before, SchemaCatalogue catalogue) {
+    /** The newest schemas of this build that are not in force. If a release was skipped, an older node knows some of them. */
+    private static List<PublishedSchema> notInForce(RegisteredSchemas before, SchemaCatalogue catalogue) {
         return catalogue.subjects().stream()
                 .map(subject -> catalogue.versions(subject).getLast())
                 .filter(schema -> before.schemas().stream().noneMatch(known -> known.derivedId() == schema.id()))
-                .findFirst();
+                .toList();
     }
 
-    private void requireAllNodesKnow(ClusterConfig config, Optional<PublishedSchema> schema) {
-        if (schema.isEmpty()) {
-            return;
-        }
+    private void requireAllNodesKnow(ClusterConfig config, List<PublishedSchema> schemas) {
         try (NodeHttp http = new NodeHttp()) {
-            for (String node : config.nodes()) {
-                if (!without.contains(node)) {
-                    requireKnown(node, schema.get(), http.get(config.addressOf(node), "/schemas/ids/" + schema.get().id(), FIRST_ANSWER));
+            for (String node : config.nodes().stream().filter(node -> !without.contains(node)).toList()) {
+                for (PublishedSchema schema : schemas) {
+                    requireKnown(node, schema, http.get(config.addressOf(node), "/schemas/ids/" + schema.id(), FIRST_ANSWER));
                 }
             }
         }

@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
  */
 public record Greeting(Kind kind, String node, String address, String clusterId, boolean running, GuestsWish wish) {
 
-    /** Grows when the steps or the files that travel change their meaning. */
-    private static final String PROTOCOL = "1";
-    /** Of a greeting with a wish. Release 0.3 would overlook it, and must refuse the machine instead. */
-    private static final String PROTOCOL_WITH_WISH = "2";
+    /** Grows when the steps or the files that travel change their meaning. Release 0.3 refuses this one. */
+    private static final String PROTOCOL = "2";
+    /** Of release 0.4 without a wish, and of 0.3, which lacks that field. */
+    private static final String EARLIER_PROTOCOL = "1";
 
     public enum Kind {
         /** A new machine that suggests its host name. */
@@ -62,15 +62,16 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
     }
 
     static Greeting read(Map<String, String> fields) {
-        if (!PROTOCOL.equals(fields.get("protocol")) && !PROTOCOL_WITH_WISH.equals(fields.get("protocol"))) {
+        boolean isKnown = PROTOCOL.equals(fields.get("protocol")) || EARLIER_PROTOCOL.equals(fields.get("protocol"));
+        if (!isKnown || !fields.containsKey("wish")) {
             throw Failure.failed("the two hosts have different releases of Holdfast. Install the same package on both");
         }
         return new Greeting(Kind.valueOf(fields.get("kind")), fields.get("node"), fields.get("address"), fields.get("clusterId"),
-                Boolean.parseBoolean(fields.get("running")), GuestsWish.valueOf(fields.getOrDefault("wish", GuestsWish.UNSAID.name())));
+                Boolean.parseBoolean(fields.get("running")), GuestsWish.valueOf(fields.get("wish")));
     }
 
     Map<String, String> fields() {
-        return Map.of("protocol", wish == GuestsWish.UNSAID ? PROTOCOL : PROTOCOL_WITH_WISH, "kind", kind.name(), "node", node, "address", address, "clusterId", clusterId,
+        return Map.of("protocol", PROTOCOL, "kind", kind.name(), "node", node, "address", address, "clusterId", clusterId,
                 "running", String.valueOf(running), "wish", wish.name());
     }
 

@@ -1,9 +1,12 @@
 package dev.holdfast.setup.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.setup.node.GuestsWish;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,12 +23,16 @@ class MachineSpeedTest {
     }
 
     @Test
-    void aWishAboutGuestsTravelsInAGreetingThatAnOlderReleaseRefuses() {
+    void aGreetingCarriesAWishAboutGuestsAndOnlyTheLastReleaseSharesIt() {
         Greeting plain = Greeting.ofNew("c", "10.0.0.3");
         Greeting small = plain.with(GuestsWish.NO_GUESTS);
-
         assertThat(Greeting.read(small.fields())).isEqualTo(small);
-        assertThat(plain.fields()).containsEntry("protocol", "1");
-        assertThat(small.fields()).doesNotContainEntry("protocol", "1");
+        assertThat(plain.fields()).as("release 0.3 takes only protocol 1").doesNotContainEntry("protocol", "1");
+
+        Map<String, String> older = new HashMap<>(plain.fields());
+        older.put("protocol", "1");
+        assertThat(Greeting.read(older)).as("of release 0.4").isEqualTo(plain);
+        older.remove("wish");
+        assertThatThrownBy(() -> Greeting.read(older)).as("of release 0.3").hasMessageContaining("different releases");
     }
 }
