@@ -142,7 +142,8 @@ class AptRepositoryIT {
         installAndStartANode("0.3");
         in(0, APT + "install /srv/0.4/holdfast_amd64.deb /srv/0.4/holdfast-lab.deb");
 
-        assertThat(in(APT_FAILED, APT + "update && " + APT + "install holdfast")).contains("restart the node");
+        assertThat(in(APT_FAILED, APT + "update && " + APT + "install holdfast"))
+                .contains("restart the node");
 
         assertThat(installed()).containsExactly("holdfast amd64 0.4.0", "holdfast-lab all 0.4.0");
     }

@@ -100,7 +100,7 @@ class GateTest {
         junitDoes("echo 'skipped: no QEMU'; exit 77");
         assertThat(checkout.suite("--gate").code()).isEqualTo(1);
 
-        junitDoes("echo 'skipped: no KVM'; exit 77");
+        junitDoes("echo 'skipped: no KVM'; echo '1 passed, 0 failed, 1 skipped'; exit 77");
         assertThat(checkout.suite("--gate").code()).isZero();
     }
 
