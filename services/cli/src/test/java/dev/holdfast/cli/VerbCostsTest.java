@@ -47,6 +47,7 @@ class VerbCostsTest {
             fence set, fence secret, fence list, fence check, fence on, fence unset,
             guest list, guest show, guest console, guest maintenance,
             guest snapshot, guest snapshots, guest clone, guest disc, guest add-disk, guest log,
+            guest attach-disk, guest delete-disk,
             replicas, replicas drop, replicate now, replicate resume,
             backup target set, backup target check, backup target list, backup target renew, backup now, backup prove,
             backup list, backup proofs, backup ls, backup get, backup thin, backup space,

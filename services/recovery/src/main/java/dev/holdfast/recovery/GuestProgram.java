@@ -13,6 +13,7 @@ import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.AccountLookup;
 import dev.holdfast.host.process.GuestSecrets;
 import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.MachineProgram;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.recovery.facts.NodeFacts;
@@ -72,6 +73,10 @@ final class GuestProgram {
         MachineSockets sockets = MachineSockets.of(node.run(), spec.name());
         if (order.incoming() == null) {
             awaitVolume(sockets);
+        }
+        // A first start has empty disks or those of an import, a backup or a clone; these last two may begin with anything.
+        if (!order.newVolume() && order.replacement() == null) {
+            new Disks(live).requireRaw(spec.machine(), file -> node.volumes().isInSnapshot(spec.storageName(), file));
         }
         node.volumes().expectDisks(spec.storageName(), spec.machine().disks());
         MachineProgram machine =

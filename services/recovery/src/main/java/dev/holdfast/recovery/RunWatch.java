@@ -4,6 +4,7 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Replication;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.host.file.FolderInUse;
@@ -38,6 +39,9 @@ final class RunWatch implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final Duration REPEATED_AFTER = Duration.ofSeconds(30);
     private static final Duration NOTED_WITHIN = Duration.ofSeconds(5);
+
+    /** As strerror(3) has it, also in QEMU's messages. */
+    private static final String EIO = "Input/output error";
 
     private final StartGuest start;
     private final NodeFacts node;
@@ -108,6 +112,7 @@ final class RunWatch implements AutoCloseable {
         Finding found;
         try {
             found = find(known.flatMap(GuestState::completeMirror).isPresent());
+            found = found.isSound() ? known.flatMap(this::unreadableInSnapshot).orElse(found) : found;
         } catch (Damage damage) {
             found = new Finding(damage.getMessage(), true);
         } catch (IOException | RuntimeException unknown) {
@@ -145,6 +150,9 @@ final class RunWatch implements AutoCloseable {
                 ? Map.of()
                 : new RunningDrives(machine, MachineSockets.of(node.run(), start.guest())).disks();
         folder.requirePresent(devices.keySet(), firmware);
+        if (machine != null) {
+            new RunningDrives(machine, MachineSockets.of(node.run(), start.guest())).requireSameFiles(live);
+        }
         FolderCheck check = new FolderCheck(live);
         check.requireWritable();
         for (String disk : devices.keySet()) {
@@ -154,6 +162,25 @@ final class RunWatch implements AutoCloseable {
             check.requireRoom(start.spec().runAs() == null);
         }
         return findAmong(program.faults(), devices, isMirrored);
+    }
+
+    /** Without snapshots no new mirror can sync. So the machine goes to the one that it has, while that is complete. */
+    private Optional<Finding> unreadableInSnapshot(GuestState guest) {
+        Replication copying = guest.replication();
+        boolean isUnreadable = guest.completeMirror().isPresent()
+                && guest.lastWriter().epoch() == start.epoch()
+                && copying.dropped() > 0
+                && isOfADisk(String.valueOf(copying.problem()));
+        return isUnreadable
+                ? Optional.of(new Finding("a snapshot of " + live + " fails: " + EIO, false))
+                : Optional.empty();
+    }
+
+    /** Not of the store, which heals by itself, and not of a disc. */
+    private boolean isOfADisk(String problem) {
+        return problem.equals("QEMU could not copy the disks: " + EIO)
+                || MachineFiles.of(start.spec().machine()).disks().stream()
+                        .anyMatch(disk -> problem.equals("'" + disk + "': " + EIO));
     }
 
     /** A drive that is no disk holds a disc, which is not the volume's. A mirror loses nothing, so it is worth a read error. */

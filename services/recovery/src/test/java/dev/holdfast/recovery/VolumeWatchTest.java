@@ -48,6 +48,7 @@ class VolumeWatchTest {
     private NodeFacts node;
     private GuestSpec spec;
     private Mirror mirror;
+    private Replication replication = Replication.NONE;
     private VolumeStatus volumes = VolumeStatus.NONE;
     private Duration now = Duration.ZERO;
     private final List<String> reports = new ArrayList<>();
@@ -125,6 +126,31 @@ class VolumeWatchTest {
         look(2);
 
         assertThat(reports).containsExactly(state + " is not a file");
+    }
+
+    @Test
+    void anUnreadableSectorInASnapshotCountsOnlyWithAMirrorAndOneOfTheStoreNever() {
+        givenARunOf(MACHINE);
+        Replication unreadable = dropped("QEMU could not copy the disks: Input/output error");
+        replication = unreadable;
+        look(2);
+        mirror = new Mirror(
+                1, 1, Mirror.Stage.IN_SYNC, "c", new Snapshot("s", 1, 1, now, "b", CheckedNode.NOW), null, 0);
+        replication = dropped("No space left on device");
+        look(2);
+        replication = dropped("'images/system.raw/0/data': Input/output error");
+        look(2);
+        assertThat(reports).isEmpty();
+
+        replication = unreadable;
+        look(2);
+
+        assertThat(reports).containsExactly("a snapshot of " + live + " fails: Input/output error");
+        assertThat(program.writesFail).isFalse();
+    }
+
+    private static Replication dropped(String reason) {
+        return new Replication(null, null, null, 0, 1, reason, Map.of(), List.of());
     }
 
     @Test
@@ -210,7 +236,7 @@ class VolumeWatchTest {
                 null,
                 null,
                 false,
-                Replication.NONE,
+                replication,
                 null,
                 null,
                 Map.of(),

@@ -14,9 +14,12 @@ import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.StoppedMachine;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -68,8 +71,10 @@ final class LastIncrement {
      * @param known the guest as the log shows it; null if that was not read yet
      * @param mayRun whether a process of the guest may be there; asked again once the snapshot is taken, for one that was
      *     started meanwhile has written to what was read
+     * @param isOvertaken whether a later start or a deletion waits for this to end; it is asked often
      */
-    void carryOut(ReplicateFinal order, StartGuest heard, GuestState known, BooleanSupplier mayRun) throws InterruptedException {
+    void carryOut(ReplicateFinal order, StartGuest heard, GuestState known, BooleanSupplier mayRun, BooleanSupplier isOvertaken)
+            throws InterruptedException {
         String refusal = refusal(order, heard, mayRun.getAsBoolean());
         if (refusal != null) {
             notTaken(order, refusal);
@@ -83,40 +88,66 @@ final class LastIncrement {
             MachineSpec machine = known.spec().machine();
             new ExpectedContent(driver, order.storageName())
                     .require(MachineFiles.of(machine).all(), !known.replicas().isEmpty());
-            switch (take(order, machine != null)) {
+            if (known.isAtRest()) {
+                requireNoWorseThanItsCopies(order.storageName(), known);
+            }
+            switch (take(order, machine != null, isOvertaken)) {
                 case SnapshotOutcome.Dropped dropped -> notTaken(order, dropped.detail());
                 case SnapshotOutcome.Taken taken when mayRun.getAsBoolean() ->
                     notTaken(order, "it was started meanwhile");
                 // Whoever moves a guest is to lose nothing by it: it stays with the files that no copy holds.
                 case SnapshotOutcome.Taken taken when taken.leftOut() != null -> notTaken(order, taken.leftOut());
-                case SnapshotOutcome.Taken taken -> send(order, taken.snapshot().snapshot());
+                case SnapshotOutcome.Taken taken -> send(order, taken.snapshot().snapshot(), isOvertaken);
             }
         } catch (Damage damage) {
             // DamageRules knows this report by its first words.
             failed(order, GuestReport.StartFailed.DAMAGED_VOLUME + damage.getMessage(), 1);
-        } catch (IOException unreadable) {
+        } catch (IOException | CancellationException unreadable) {
             notTaken(order, unreadable.getMessage());
         }
     }
 
-    private SnapshotOutcome take(ReplicateFinal order, boolean machine) throws IOException {
+    /** No start has looked at the volume of a stopped guest, and its snapshot would outrank the replicas. */
+    private void requireNoWorseThanItsCopies(String volume, GuestState known) throws IOException {
+        Optional<Snapshot> newest = driver.newest(volume).map(StoredSnapshot::snapshot);
+        for (Snapshot replica : known.replicas().values()) {
+            if (replica.owner().equals(owner.node()) && newest.filter(own -> own.isAtLeast(replica)).isEmpty()) {
+                throw new IOException("it is older than a replica");
+            }
+        }
+        if (known.spec().machine() != null && newest.isPresent()) {
+            new ExpectedContent(driver, volume).requireNoShorter(newest.get().id(), MachineFiles.of(known.spec().machine()).disks());
+        }
+    }
+
+    private SnapshotOutcome take(ReplicateFinal order, boolean machine, BooleanSupplier isOvertaken) throws IOException {
         long sequence = driver.nextSequence(order.storageName(), order.epoch());
         return driver.snapshot(new SnapshotRequest(
                 order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, Pause.NOT_RUNNING, ANY_TIME,
-                machine && !driver.isAtomic() ? new StoppedMachine() : null));
+                machine && !driver.isAtomic() ? new StoppedMachine() : null, (_, _) -> giveWay(isOvertaken)));
     }
 
-    private void send(ReplicateFinal order, Snapshot last) throws InterruptedException {
+    private static void giveWay(BooleanSupplier isOvertaken) {
+        if (isOvertaken.getAsBoolean()) {
+            throw new CancellationException("it was started or deleted meanwhile");
+        }
+    }
+
+    /** One that is overtaken ends without a report: the next run sends newer snapshots. */
+    private void send(ReplicateFinal order, Snapshot last, BooleanSupplier isOvertaken) throws InterruptedException {
         reports.accept(new ReplicaReport.SnapshotTaken(
                 order.guest(), owner.node(), owner.incarnation(), last, 0, true));
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             LongTransfer reported = new LongTransfer(order.guest(), owner, order.target(), last, reports, clock);
-            switch (sender.from(order.storageName()).send(order.guest(), last, order.target(), reported)) {
+            switch (sender.from(order.storageName()).send(order.guest(), last, order.target(), reported.andThen(_ -> giveWay(isOvertaken)))) {
                 case SnapshotSender.Sent.Arrived arrived -> {
                     return;
                 }
                 case SnapshotSender.Sent.Unusable kept -> {
                     failed(order, kept.reason(), attempt);
+                    return;
+                }
+                case SnapshotSender.Sent.Failed _ when isOvertaken.getAsBoolean() -> {
                     return;
                 }
                 case SnapshotSender.Sent.Failed failure -> {

@@ -282,6 +282,9 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
             RunningDisks disks = process.disks();
             MachineFiles files = MachineFiles.of(start.spec().machine());
             folder.requirePresent(disks == null ? files.disks() : disks.files(), files.firmware());
+            if (disks instanceof QemuDisks running) {
+                running.requireSameFiles(driver.livePath(volume()));
+            }
             return Optional.empty();
         } catch (IOException damaged) {
             return Optional.of(Failure.describe(damaged));

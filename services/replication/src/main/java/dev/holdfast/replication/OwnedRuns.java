@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +54,10 @@ final class OwnedRuns implements AutoCloseable {
     private final Map<String, StartGuest> started = new ConcurrentHashMap<>();
     // By the guest's name.
     private final Map<String, StartGuest> heard = new ConcurrentHashMap<>();
+
+    /** By volume, the epoch of its newest start or deletion. A last copy gives way to it, because both wait in one queue. */
+    private final Map<String, Long> waitingEpochs = new ConcurrentHashMap<>();
+
     private final Map<String, DiskGrowth> growths = new ConcurrentHashMap<>();
     private final Map<String, HoldReplication> holds = new ConcurrentHashMap<>();
 
@@ -82,6 +87,12 @@ final class OwnedRuns implements AutoCloseable {
     /** As soon as the order is read; {@link #own} follows in its volume's turn. */
     void hear(StartGuest start) {
         heard.put(start.guest(), start);
+        waitingEpochs.merge(start.spec().storageName(), start.epoch(), Math::max);
+    }
+
+    /** As soon as the order is read. */
+    void hear(DeleteVolume delete) {
+        waitingEpochs.merge(delete.storageName(), delete.epoch(), Math::max);
     }
 
     /** As soon as the order is read; {@link #hold} follows in its volume's turn. */
@@ -136,7 +147,8 @@ final class OwnedRuns implements AutoCloseable {
                             driver.livePath(volume),
                             MachineSockets.of(guard.runFolder(), start.guest()),
                             () -> run.state() == OwnedProcess.State.RUN,
-                            this::fileIfCarried));
+                            reports,
+                            node.carries()::test));
         }
     }
 
@@ -190,7 +202,8 @@ final class OwnedRuns implements AutoCloseable {
             }
             StateWait.await(node.peers());
             GuestState state = node.known().apply(order.guest()).orElse(null);
-            lastIncrement.carryOut(order, started.get(order.storageName()), state, () -> mayRun(order));
+            BooleanSupplier isOvertaken = () -> waitingEpochs.getOrDefault(order.storageName(), 0L) > order.epoch();
+            lastIncrement.carryOut(order, started.get(order.storageName()), state, () -> mayRun(order), isOvertaken);
             retention.onOwner(order.guest(), order.storageName());
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -222,12 +235,6 @@ final class OwnedRuns implements AutoCloseable {
         OwnedGuest guest = owned.get(order.storageName());
         if (guest != null && guest.epoch() < order.epoch()) {
             owned.remove(order.storageName()).close();
-        }
-    }
-
-    private void fileIfCarried(ReplicaReport report) {
-        if (node.carries().test(report)) {
-            reports.accept(report);
         }
     }
 

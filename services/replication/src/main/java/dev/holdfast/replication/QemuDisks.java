@@ -45,6 +45,11 @@ final class QemuDisks implements TrackedDisks {
         return List.copyOf(devices.keySet());
     }
 
+    /** Also of a process that has not seen the start. */
+    void requireSameFiles(Path live) throws IOException {
+        drives.requireSameFiles(live);
+    }
+
     @Override
     public Set<String> marks(String file) throws IOException {
         try (MonitorDialog qemu = connect()) {

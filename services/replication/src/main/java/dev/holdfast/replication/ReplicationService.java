@@ -135,7 +135,9 @@ public final class ReplicationService implements AutoCloseable {
         this.mirrors = new Mirrors(here);
         this.runs = new OwnedRuns(owner, here, guard, sender, mirrors, retention, placeholders);
         this.replicas = new ReceivedReplicas(owner, driver, mirrors, retention, queues, this.reports::file);
-        this.orders = new VolumeOrders(node, incarnation, guard, driver, floors, receives, mirrors, known);
+        this.orders = new VolumeOrders(
+                node, incarnation, () -> guard.list(), driver, floors,
+                epoch -> (volume, within) -> receives.killAll(volume, within) && mirrors.endBefore(volume, epoch, within), known);
         this.branches = new FoundBranches(owner, driver, this.reports::file);
         this.consumer = consumer;
         this.reader = new TopicReader(consumer, decoder);
@@ -220,7 +222,10 @@ public final class ReplicationService implements AutoCloseable {
                 runs.hear(hold);
                 inTurn(hold, () -> runs.hold(hold));
             }
-            case DeleteVolume delete -> inTurn(delete, () -> delete(delete, null));
+            case DeleteVolume delete -> {
+                runs.hear(delete);
+                inTurn(delete, () -> delete(delete, null));
+            }
             case DropAside drop -> inTurn(drop, () -> reports.file(orders.dropAside(drop, offset)));
             default -> { }
         }

@@ -9,6 +9,7 @@ import dev.holdfast.host.process.Priority;
 import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.Pace;
 import dev.holdfast.storage.volume.Scrub;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,17 +126,28 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private Scrub.Order orderFor(GuestState guest) {
-        Mirror mirror = guest.completeMirror()
-                .or(() -> guest.previousCopy().map(PreviousCopy::mirror))
-                .filter(each -> each.node().equals(owner.node()))
-                .orElse(null);
-        return new Scrub.Order(
+        return orderFor(
+                guest,
+                owner.node(),
                 InstantSource.system(),
                 new ScrubPace(System::nanoTime, () -> driver.isBusy() || isSending.getAsBoolean(), this::rest),
-                guest.hasNewestVolumeOn(owner.node()),
-                mirror,
                 id -> known(guest.name()).map(now -> mayName(now, id)).orElse(true),
                 !hasPassed(FIRST_WAIT, begunAt));
+    }
+
+    /** Adds what the log says of that node's copy. */
+    static Scrub.Order orderFor(
+            GuestState guest,
+            String node,
+            InstantSource clock,
+            Pace pace,
+            Predicate<String> isNamed,
+            boolean onlyIfAsked) {
+        Mirror mirror = guest.completeMirror()
+                .or(() -> guest.previousCopy().map(PreviousCopy::mirror))
+                .filter(each -> each.node().equals(node))
+                .orElse(null);
+        return new Scrub.Order(clock, pace, guest.hasNewestVolumeOn(node), mirror, isNamed, onlyIfAsked);
     }
 
     private static boolean mayName(GuestState guest, String id) {

@@ -14,11 +14,9 @@ import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.guard.client.Answer;
-import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.qemu.command.Tpm;
 import dev.holdfast.qemu.command.UefiFiles;
-import dev.holdfast.replication.mirror.Mirrors;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.BranchDeletion;
 import dev.holdfast.storage.promotion.Discard;
@@ -39,6 +37,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,30 +47,31 @@ final class VolumeOrders {
 
     private final String node;
     private final Incarnation incarnation;
-    private final GuardClient guard;
+    private final Supplier<Answer<List<GuestView>>> guests;
     private final VolumeDriver driver;
     private final ReplicaFloors floors;
-    private final ReceiveKill receives;
-    private final Mirrors mirrors;
+    private final LongFunction<ReceiveKill> writers;
     private final Function<String, Optional<GuestState>> known;
 
+    /**
+     * @param guests asks the guard which guests run
+     * @param writers ends the transfers to a volume, and its mirrors of runs before that epoch
+     */
     VolumeOrders(
             String node,
             Incarnation incarnation,
-            GuardClient guard,
+            Supplier<Answer<List<GuestView>>> guests,
             VolumeDriver driver,
             ReplicaFloors floors,
-            ReceiveKill receives,
-            Mirrors mirrors,
+            LongFunction<ReceiveKill> writers,
             Function<String, Optional<GuestState>> known) {
         this.known = known;
-        this.mirrors = mirrors;
         this.node = node;
         this.incarnation = incarnation;
-        this.guard = guard;
+        this.guests = guests;
         this.driver = driver;
         this.floors = floors;
-        this.receives = receives;
+        this.writers = writers;
     }
 
     /** ReplicaPromoted or PromoteFailed. */
@@ -79,7 +80,7 @@ final class VolumeOrders {
         Promotion.Command command =
                 new Promotion.Command(order.storageName(), order.epoch(), order.incarnation(), Optional.ofNullable(order.minimum()));
         Promotion.Outcome outcome = order.mirror() == null
-                ? new Promotion(driver, gate).run(command)
+                ? new Promotion(driver, gate, earlier -> hasNeverRun(order.guest(), earlier.epoch())).run(command)
                 : new MirrorPromotion(new MirrorStore(driver, order.storageName()), gate)
                         .run(command, order.mirror(), Duration.ZERO.equals(order.dataLoss()));
         return switch (outcome) {
@@ -88,6 +89,14 @@ final class VolumeOrders {
             case Promotion.Outcome.Refused refused -> new ReplicaReport.PromoteFailed(
                     order.guest(), node, incarnation, order.epoch(), refused.refusal().detail());
         };
+    }
+
+    /** Whether the log has ended the start of that epoch here, and does not take it to have written. A state that lags says no. */
+    private boolean hasNeverRun(String guest, long epoch) {
+        return known.apply(guest)
+                .filter(state -> state.lastWriter() != null && state.lastWriter().epoch() < epoch)
+                .filter(state -> state.discharged().stream().anyMatch(ended -> ended.runner().epoch() == epoch))
+                .isPresent();
     }
 
     /** SetAsideDone or SetAsideFailed. */
@@ -161,13 +170,12 @@ final class VolumeOrders {
     }
 
     private VolumeGate gate(GuestEvent.VolumeOrder order, long beforeEpoch) {
-        ReceiveKill writers = (volume, within) -> receives.killAll(volume, within) && mirrors.endBefore(volume, order.epoch(), within);
-        return new VolumeGate(incarnation, floors, writers, _ -> userOf(order.guest(), beforeEpoch), Steps.NONE);
+        return new VolumeGate(incarnation, floors, writers.apply(order.epoch()), _ -> userOf(order.guest(), beforeEpoch), Steps.NONE);
     }
 
     /** The guard knows every process of a guest; if it does not say, somebody may be using the volume. */
     private Optional<String> userOf(String guest, long beforeEpoch) {
-        return switch (guard.list()) {
+        return switch (guests.get()) {
             case Answer.Given<List<GuestView>> given -> given.value().stream()
                     .filter(view -> view.guest().equals(guest) && view.epoch() < beforeEpoch)
                     .findFirst()

@@ -9,11 +9,14 @@ import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.replication.transfer.Progress;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Steps;
@@ -26,6 +29,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +113,29 @@ class LastIncrementTest {
         refusedWith("it was started meanwhile");
     }
 
+    @Test
+    void aTransferGivesWayToAStartAtItsNextPieceAndIsNotTriedAgain() throws Exception {
+        List<Integer> pieces = new ArrayList<>();
+        SnapshotSender endless = (guest, snapshot, target, progress) -> {
+            try {
+                for (int piece = 0; piece < 100; piece++) {
+                    pieces.add(piece);
+                    progress.accept(new Progress(piece, Duration.ZERO, OptionalLong.empty()));
+                }
+                return new SnapshotSender.Sent.Arrived(1);
+            } catch (RuntimeException ended) {
+                return new SnapshotSender.Sent.Failed(ended.toString());
+            }
+        };
+        GuestState known = GuestState.declared(start(4).spec());
+
+        new LastIncrement(new Owner("a", NOW), store.driver, () -> Duration.ZERO, endless, reports::add)
+                .carryOut(new ReplicateFinal(Store.GUEST, 4, "a", NOW, "b", NOW), null, known, () -> false, () -> pieces.size() >= 2);
+
+        assertThat(pieces).containsExactly(0, 1);
+        assertThat(reports).singleElement().isInstanceOf(ReplicaReport.SnapshotTaken.class);
+    }
+
     /** Until all nodes run this release, a name that is not UTF-8 is in no copy. */
     @Test
     void aGuestDoesNotLeaveFilesBehind() throws Exception {
@@ -139,6 +167,22 @@ class LastIncrementTest {
         refusedWith("has not read the guest's state yet");
     }
 
+    @Test
+    void aStoppedVolumeThatWentBackGetsNoSnapshotThatWouldHideThat() throws Exception {
+        store.snapshot(4, 7);
+        Snapshot replica = new Snapshot("later", 4, 8, Duration.ZERO, "a", NOW);
+        GuestState stopped = GuestState.declared(start(4).spec()).edited(edit -> {
+            edit.requested = RequestedState.STOPPED;
+            edit.lastWriter = new LastWriter("a", NOW, 4, null, true);
+            edit.replicas = Map.of("b", replica);
+        });
+
+        carryOut(4, null, stopped);
+
+        refusedWith("it is older than a replica");
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
     private void refusedWith(String reason) {
         assertThat(sent).isEmpty();
         assertThat(reports).singleElement().isInstanceOfSatisfying(ReplicaReport.ReplicationFailed.class, failed ->
@@ -151,7 +195,7 @@ class LastIncrementTest {
 
     private void carryOut(long epoch, StartGuest heard, GuestState known) throws InterruptedException {
         increment.carryOut(
-                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, known, runs::poll);
+                new ReplicateFinal(Store.GUEST, epoch, "a", NOW, "b", new Incarnation(1, 1)), heard, known, runs::poll, () -> false);
     }
 
     private static StartGuest start(long epoch) {

@@ -264,9 +264,9 @@ class MachineDisksTest {
         replica.receiveWhole(store.stream(Optional.empty(), first.id()));
         StartGuest start = new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, guest(null, null));
 
-        new DiskGrowth(start, store.live(), sockets, () -> false, _ -> { }).grow(guest(200L * MIB, null));
+        new DiskGrowth(start, store.live(), sockets, () -> false, _ -> { }, _ -> true).grow(guest(200L * MIB, null));
         assertThat(store.live().resolve("system.raw")).as("in another run").hasSize(64 * MIB);
-        new DiskGrowth(start, store.live(), sockets, () -> true, _ -> { }).grow(guest(100L * MIB, 1024L * MIB));
+        new DiskGrowth(start, store.live(), sockets, () -> true, _ -> { }, _ -> true).grow(guest(100L * MIB, 1024L * MIB));
 
         write(0, "write -P 8 90M 64k");
         StoredSnapshot grown = taken(2).snapshot();
@@ -283,7 +283,7 @@ class MachineDisksTest {
     @Test
     void aDiskThatHasToGrowInTheMiddleOfADetachCanBeMirroredAgain() throws Exception {
         StartGuest start = new StartGuest(Store.GUEST, 1, "a", Store.LIFE, false, guest(null, null));
-        DiskGrowth growth = new DiskGrowth(start, store.live(), sockets, () -> true, _ -> { });
+        DiskGrowth growth = new DiskGrowth(start, store.live(), sockets, () -> true, _ -> { }, _ -> true);
         GuestSpec larger = guest(100L * MIB, null);
         QuorumDrive drive = new QuorumDrive(machine, "disk0", store.live().resolve("system.raw"));
         try (DiskRelay _ = relayOfSystemDisk(64L * MIB)) {

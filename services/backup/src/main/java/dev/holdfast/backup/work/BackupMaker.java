@@ -12,9 +12,14 @@ import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.backup.BackupProgress;
 import dev.holdfast.core.backup.TargetFacts;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.storage.volume.ReadableSnapshot;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -24,11 +29,13 @@ import java.util.function.Consumer;
  */
 record BackupMaker(NodeConfig config, NodeFolder folder, Map<String, String> nodeAddresses) {
 
-    BackupReport make(Assignment assignment, ReadableSnapshot replica, Consumer<BackupProgress> progress)
+    /** @param held the files of the machine's disks that the replica holds */
+    BackupReport make(
+            Assignment assignment, ReadableSnapshot replica, List<String> held, Consumer<BackupProgress> progress)
             throws InterruptedException {
         BackupOrder order = assignment.order();
         Archive.Job job = new Archive.Job(
-                assignment.spec(),
+                withoutDisksToCome(assignment.spec(), held),
                 config.cluster().name(),
                 config.cluster().clusterId(),
                 nodeAddresses,
@@ -48,5 +55,17 @@ record BackupMaker(NodeConfig config, NodeFolder folder, Map<String, String> nod
         } catch (RuntimeException | StackOverflowError unexpected) {
             return assignment.failed(BackupFailure.Kind.OTHER, Bug.describe(unexpected));
         }
+    }
+
+    /** A disk that waits for the machine's next start is not part of what ran. */
+    private static GuestSpec withoutDisksToCome(GuestSpec spec, List<String> held) {
+        if (spec.machine() == null || held.isEmpty()) {
+            return spec;
+        }
+        List<MachineDisk> disks = spec.machine().disks().stream()
+                .filter(disk -> disk.kind() == MachineDisk.Kind.CDROM
+                        || held.contains(Path.of(disk.file()).normalize().toString()))
+                .toList();
+        return spec.with(GuestSpec::machine, spec.machine().with(MachineSpec::disks, disks));
     }
 }

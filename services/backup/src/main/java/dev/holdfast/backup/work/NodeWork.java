@@ -12,6 +12,8 @@ import dev.holdfast.core.message.BackupReport;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.qemu.command.MachineFiles;
+import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.staging.ProofDataset;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -79,7 +82,12 @@ public final class NodeWork implements Work {
             return unreadable(assignment, unreadable);
         }
         try {
-            BackupReport report = new BackupMaker(config, folder, nodeAddresses()).make(assignment, replica, progress);
+            List<String> held = new ExpectedContent(volumes, assignment.spec().storageName())
+                    .heldBy(
+                            replica.snapshot().id(),
+                            MachineFiles.of(assignment.spec().machine()).disks());
+            BackupReport report =
+                    new BackupMaker(config, folder, nodeAddresses()).make(assignment, replica, held, progress);
             replica.requireIntact();
             return report;
         } catch (IOException takenAway) {

@@ -35,6 +35,8 @@ import picocli.CommandLine.Command;
             GuestClone.class,
             GuestDisc.class,
             GuestAddDisk.class,
+            GuestAttachDisk.class,
+            GuestDeleteDisk.class,
             GuestReset.class,
             GuestPowerButton.class,
             GuestLog.class,

@@ -1,8 +1,10 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.spec.GuestSpecText;
 import dev.holdfast.spec.MaskedSpec;
@@ -63,6 +65,9 @@ final class GuestShow extends Verb {
         if (known.spec().storedAs() != null) {
             lines.add("Its volumes and backups are kept under the name " + known.spec().storedAs());
         }
+        known.unusedDisks().forEach((file, bytes) -> lines.add("Unused disk: %s, %s. See 'guest attach-disk' and 'guest delete-disk'"
+                .formatted(PlainText.line(file), ByteSizeText.of(bytes))));
+        known.onlyHolder().filter(_ -> known.isAtRest()).ifPresent(node -> lines.add("WARNING: its newest data is only on " + node));
         if (known.replication().isPaused()) {
             lines.add("WARNING: " + CopyLines.paused(known.replication().hold()) + ", the RPO grows");
         }

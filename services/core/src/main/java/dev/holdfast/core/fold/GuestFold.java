@@ -9,6 +9,7 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.EarlierData;
+import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.Move;
@@ -134,8 +135,9 @@ final class GuestFold {
                 return state.withEpoch(e.epoch());
             }
             case GuestEvent.ReplicateFinal e -> {
-                // That of a stopped guest is for a backup or the stop of the cluster, and moves nothing.
-                if (edit.requested == RequestedState.STARTED && state.plans().stop() == null) {
+                // That of a stopped guest is a last copy, or for a backup, and moves nothing.
+                boolean isInError = edit.phase instanceof GuestPhase.Errored;
+                if (edit.requested == RequestedState.STARTED && state.plans().stop() == null && !isInError) {
                     edit.phase = new GuestPhase.Handing(
                             e.epoch(), e.node(), e.incarnation(), e.target(), e.targetIncarnation());
                     edit.finalSnapshot = null;
@@ -146,6 +148,8 @@ final class GuestFold {
             case GuestEvent.SetAside e ->
                 edit.asideAsked = Sorted.with(edit.asideAsked, e.node(), e.incarnation() + "/" + e.epoch());
             case BackupEvent e -> edit.backups = BackupFold.apply(edit.backups, e, state.clock().now());
+            case GuestEvent.PerformAction e when e.action() == GuestAction.DELETE_DISK ->
+                    edit.disks = Sorted.without(edit.disks, e.disks().getFirst().file());
             case SupervisionEvent _, GuestEvent.ReplicateNow _, GuestEvent.HoldReplication _, GuestEvent.PerformAction _ -> { }
             case GuestEvent.DropAside e -> edit.replication = edit.replication.withBranches(branch ->
                     branch.is(e.node(), e.aside()) ? branch.asked(e.incarnation().toString(), e.why()) : branch);

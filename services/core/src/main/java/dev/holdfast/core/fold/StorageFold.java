@@ -6,12 +6,14 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.sorted.Sorted;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Deletion;
 import dev.holdfast.core.state.GuestEdit;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.StorageState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -23,7 +25,7 @@ public final class StorageFold {
 
     private StorageFold() {}
 
-    /** Only the present run's word counts, and only for disks that the guest has. */
+    /** Only the present run's word counts. */
     public static ClusterState measured(ClusterState state, ReplicaReport.DiskSizes report) {
         GuestState guest = state.guests().get(report.guest());
         Runner runner = new Runner(report.node(), report.incarnation(), report.epoch());
@@ -31,10 +33,13 @@ public final class StorageFold {
             return state;
         }
         GuestEdit edit = guest.edit();
-        edit.disks = guest.spec().machine().disks().stream()
+        Map<String, Long> disks = new HashMap<>(report.unused());
+        disks.keySet().removeIf(file -> !MachineDisk.isInVolume(file));
+        disks.putAll(guest.spec().machine().disks().stream()
                 .map(MachineDisk::file)
                 .filter(report.sizes()::containsKey)
-                .collect(Collectors.toMap(file -> file, report.sizes()::get));
+                .collect(Collectors.toMap(file -> file, report.sizes()::get)));
+        edit.disks = disks;
         return state.withGuest(edit.done());
     }
 
@@ -67,6 +72,10 @@ public final class StorageFold {
                 .set(GuestSpec::storedAs, event.storedAs())
                 .build();
         edit.waiting = null;
+        if (edit.plan.lastCopy() != null) {
+            // What its node reports under the old name is not heard.
+            edit.plan = edit.plan.with(GuestPlan::lastCopy, edit.plan.lastCopy().with(null));
+        }
         // As with a stop and a start by hand, it is no outage unless a node was lost.
         if (edit.outage != null && edit.outage.suspected() == null && edit.outage.fenced() == null) {
             edit.outage = null;

@@ -7,6 +7,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.event.VolumeEvent;
+import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.PoolStanding;
 import dev.holdfast.core.node.Runner;
@@ -44,14 +45,23 @@ final class VolumeFold {
             case GuestEvent.LossAccepted _ -> edit.volumes = edit.volumes.withAccepted(null);
             case GuestEvent.DataTakenOver _ -> edit.volumes = edit.volumes.withEarlierOn(List.of());
             case GuestEvent.NeverStarted never -> replaced(edit, never.node());
+            // A person may mend the volume of a guest in error. Its mirror lacks that.
+            case GuestEvent.GuestErrored _
+            when state.hasRules(RulesVersion.V5) -> edit.volumes = edit.volumes.withCrashed(false);
             // A person who asks for a start may have mended the volume.
-            case GuestEvent.GuestRequested _
-            when edit.lastWriter != null && edit.runners.isEmpty() ->
-                edit.volumes =
-                        edit.volumes.withDamage(edit.lastWriter.node(), null).withCrashed(false);
+            case GuestEvent.GuestRequested asked
+            when edit.lastWriter != null && edit.runners.isEmpty() -> requested(state, edit, asked.state());
             case MirrorEvent.MirrorChanged changed
             when changed.mirror().stage() == Mirror.Stage.IN_SYNC -> edit.volumes = edit.volumes.withPrevious(null);
             default -> {}
+        }
+    }
+
+    /** A stop mends nothing, and its last copy would take the damage to the replicas. */
+    private static void requested(ClusterState state, GuestEdit edit, RequestedState wanted) {
+        edit.volumes = edit.volumes.withCrashed(false);
+        if (wanted == RequestedState.STARTED || !state.hasRules(RulesVersion.V5)) {
+            edit.volumes = edit.volumes.withDamage(edit.lastWriter.node(), null);
         }
     }
 

@@ -30,7 +30,7 @@ public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes, Strin
         Checks checks = new Checks().text("file", file, 255).given("bus", bus).given("kind", kind);
         wwn = IdentityRules.lowerCase(wwn);
         IdentityRules.disk(checks, serial, wwn, bus);
-        boolean inside = file != null && !file.isBlank() && !file.startsWith("/") && !file.contains("..");
+        boolean inside = isInVolume(file);
         boolean anywhere = kind == Kind.CDROM && file != null && file.startsWith("/");
         checks.that(inside || anywhere, "file", file,
                 "must be a file in the guest's data folder, for example system.raw; only a cdrom may have an absolute path")
@@ -38,6 +38,11 @@ public record MachineDisk(String file, Bus bus, Kind kind, Long sizeBytes, Strin
                 .that(sizeBytes == null || sizeBytes >= 1L << 20 && sizeBytes <= 64L << 40 && sizeBytes % 512 == 0, "size",
                         sizeBytes == null ? null : ByteSizeText.of(sizeBytes), "must be 1MiB to 64TiB")
                 .refuseIfAny();
+    }
+
+    /** Whether a disk may have that file. */
+    public static boolean isInVolume(String file) {
+        return file != null && !file.isBlank() && !file.startsWith("/") && !file.contains("..");
     }
 
     public static RecordBuilder<MachineDisk> builder() {

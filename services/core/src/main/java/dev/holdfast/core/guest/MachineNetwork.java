@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * @param mac     its hardware address, the same on every node; {@code null}: one that follows from the guest's name
  * @param model   how the machine sees it
  * @param vlan    on its bridge; {@code null}: the bridge's default
+ * @param slot    0 to 7, by which the system inside names it; {@code null}: its place in the list
  */
-public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model, Integer vlan)
+public record MachineNetwork(String bridge, Map<String, Integer> forward, String mac, Model model, Integer vlan, Integer slot)
         implements Buildable<MachineNetwork> {
 
     /** Windows has no driver for virtio until it is installed in it. */
@@ -39,6 +40,7 @@ public record MachineNetwork(String bridge, Map<String, Integer> forward, String
                 .that(mac == null || MAC.matcher(mac).matches(), "mac", mac,
                         "must be the hardware address of one card, for example 52:54:00:3a:91:07")
                 .given("model", model)
+                .that(slot == null || slot >= 0 && slot < MachineRules.MOST_CARDS, "slot", "" + slot, "must be 0 to 7")
                 .that(vlan == null || vlan >= 1 && vlan <= 4094, "vlan", "" + vlan, "must be 1 to 4094")
                 .that(vlan == null || bridge != null, "vlan", "" + vlan, "needs a bridge, for example 'bridge: br0'");
         forward.forEach((outside, inside) -> checks

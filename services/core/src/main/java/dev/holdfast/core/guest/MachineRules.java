@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class MachineRules {
 
     private static final int MOST_DISKS = 32;
-    private static final int MOST_CARDS = 8;
+    static final int MOST_CARDS = 8;
     /** What it was seen to take beside the machine's, doubled: beyond the limit the kernel kills it. */
     private static final long QEMU_MEMORY_BYTES = 256L << 20;
     /** A model with features, {@code Westmere,+aes}. */
@@ -34,7 +34,10 @@ final class MachineRules {
                         "must have at most %d cards".formatted(MOST_CARDS))
                 .that(network.stream().map(MachineNetwork::mac).filter(Objects::nonNull).distinct().count()
                                 == network.stream().map(MachineNetwork::mac).filter(Objects::nonNull).count(), "network", null,
-                        "must give each card a mac of its own");
+                        "must give each card a mac of its own")
+                .that(network.stream().map(MachineNetwork::slot).filter(Objects::nonNull).distinct().count()
+                                == network.stream().map(MachineNetwork::slot).filter(Objects::nonNull).count(), "network", null,
+                        "must give each card a slot of its own");
     }
 
     static void check(Checks checks, MachineSpec machine, ProbeSpec probe, GuestNetwork network, ResourceLimits limits) {

@@ -2,6 +2,7 @@ package dev.holdfast.core.guest;
 
 import dev.holdfast.core.builder.Buildable;
 import dev.holdfast.core.builder.RecordBuilder;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -63,6 +64,22 @@ public record MachineSpec(long memoryBytes, int cpus, String cpu, String type, F
         IdentityRules.machine(checks, uuid, serial);
         MachineRules.parts(checks, cpu, type, disks, network);
         checks.refuseIfAny();
+    }
+
+    /** The slot of each card. One that names none has that of its place, or the first free one if another card has named that. */
+    public List<Integer> cardSlots() {
+        List<Integer> slots = new ArrayList<>(network.stream().map(MachineNetwork::slot).toList());
+        for (int place = 0; place < slots.size(); place++) {
+            if (slots.get(place) == null && !slots.contains(place)) {
+                slots.set(place, place);
+            }
+        }
+        for (int free = 0; slots.contains(null); free++) {
+            if (!slots.contains(free)) {
+                slots.set(slots.indexOf(null), free);
+            }
+        }
+        return slots;
     }
 
     /** Whether its processor is whatever its node has. */

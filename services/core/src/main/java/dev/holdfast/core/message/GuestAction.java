@@ -9,7 +9,8 @@ public enum GuestAction {
     SERIAL("opens its serial line"),
     LOG("reads its log"),
     USAGE("looks at its usage"),
-    CHECK_ROLLBACK("checks a rollback");
+    CHECK_ROLLBACK("checks a rollback"),
+    DELETE_DISK("deletes an unused disk");
 
     private final String words;
 

@@ -13,10 +13,12 @@ import java.util.List;
  *     It says nothing about a guest that is there
  * @param fresh whether the replicas of a new guest may replace those of the removed one; otherwise those are kept as branches
  * @param changes what the writer changed, for people, without secrets; empty if it does not say
+ * @param seen what the writer changed to get {@code spec}, so that only those keys count; null to replace whatever is there
+ * @param onlyNew whether it is refused if the guest exists
  */
 public record GuestSpecChange(
         String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh,
-        List<String> changes)
+        List<String> changes, GuestSpec seen, boolean onlyNew)
         implements Message {
 
     public GuestSpecChange {
@@ -26,7 +28,7 @@ public record GuestSpecChange(
     /** One that does not say what it changes. */
     public GuestSpecChange(
             String commandId, String who, String why, Instant at, GuestSpec spec, EarlierData earlier, boolean fresh) {
-        this(commandId, who, why, at, spec, earlier, fresh, List.of());
+        this(commandId, who, why, at, spec, earlier, fresh, List.of(), null, false);
     }
 
     /** One that gives up nothing of a removed guest. */
@@ -37,6 +39,10 @@ public record GuestSpecChange(
     /** One that begins with an empty volume, or is there already. */
     public GuestSpecChange(String commandId, String who, String why, Instant at, GuestSpec spec) {
         this(commandId, who, why, at, spec, null);
+    }
+
+    public GuestSpecChange withSpec(GuestSpec other) {
+        return new GuestSpecChange(commandId, who, why, at, other, earlier, fresh, changes, seen, onlyNew);
     }
 
     @Override

@@ -165,10 +165,19 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
      * @param viewer SHA-256 of the viewer's public key; null if the action has no viewer
      * @param snapshot name of the one to which a rollback is checked; null for any other action
      */
-    public record RequestAction(String guest, GuestAction action, String viewer, String snapshot) implements GuestRequest {
+    public record RequestAction(String guest, GuestAction action, String viewer, String snapshot, String disk) implements GuestRequest {
+
+        public RequestAction(String guest, GuestAction action, String viewer, String snapshot) {
+            this(guest, action, viewer, snapshot, null);
+        }
 
         public RequestAction(String guest, GuestAction action, String viewer) {
             this(guest, action, viewer, null);
+        }
+
+        /** For an unused disk. */
+        public static RequestAction toDelete(String guest, String disk) {
+            return new RequestAction(guest, GuestAction.DELETE_DISK, null, null, disk);
         }
     }
 

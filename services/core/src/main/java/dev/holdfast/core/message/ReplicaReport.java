@@ -211,11 +211,17 @@ public sealed interface ReplicaReport extends Message {
      *
      * @param sizes bytes by file
      */
-    record DiskSizes(String guest, String node, Incarnation incarnation, long epoch, Map<String, Long> sizes)
+    record DiskSizes(String guest, String node, Incarnation incarnation, long epoch, Map<String, Long> sizes, Map<String, Long> unused)
             implements ReplicaReport {
 
         public DiskSizes {
             sizes = Collections.unmodifiableMap(new TreeMap<>(sizes));
+            unused = Collections.unmodifiableMap(new TreeMap<>(unused));
+        }
+
+        /** Of a volume without unused disks. */
+        public DiskSizes(String guest, String node, Incarnation incarnation, long epoch, Map<String, Long> sizes) {
+            this(guest, node, incarnation, epoch, sizes, Map.of());
         }
 
         @Override

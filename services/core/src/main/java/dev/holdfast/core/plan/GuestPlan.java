@@ -16,6 +16,7 @@ import java.util.List;
  * @param released it may start once while the cluster is disarmed
  * @param silent it has failed its probe while the cluster was disarmed
  * @param addresses those that its agent named last (soft state)
+ * @param lastCopy null if none was ordered since its last start (soft state)
  */
 public record GuestPlan(
         Usage usage,
@@ -25,10 +26,11 @@ public record GuestPlan(
         boolean parked,
         boolean released,
         boolean silent,
-        List<String> addresses)
+        List<String> addresses,
+        LastCopy lastCopy)
         implements Buildable<GuestPlan> {
 
-    public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false, List.of());
+    public static final GuestPlan NONE = new GuestPlan(null, null, null, null, false, false, false, List.of(), null);
 
     /** The code of the reason for which a start waits for other guests. */
     public static final String STARTS_AFTER = "starts-after";
@@ -42,13 +44,16 @@ public record GuestPlan(
 
     /** After a start on that node. */
     public GuestPlan started(String node) {
-        return new GuestPlan(usage, node.equals(home) ? null : home, restsUntil, null, false, false, false, addresses);
+        return new GuestPlan(
+                usage, node.equals(home) ? null : home, restsUntil, null, false, false, false, addresses, null);
     }
 
-    /** Whether a snapshot is as good as the last one of the stopped volume: the stop of the cluster takes one for each target. */
+    /** Whether a snapshot is as good as the last one of the stopped volume: a last copy takes one for each target. */
     public boolean isFinal(Snapshot snapshot, Snapshot last) {
         return last != null
                 && (last.id().equals(snapshot.id())
-                        || parked && snapshot.epoch() == last.epoch() && snapshot.isAtLeast(last));
+                        || (parked || lastCopy != null)
+                                && snapshot.epoch() == last.epoch()
+                                && snapshot.isAtLeast(last));
     }
 }

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -46,7 +48,7 @@ import java.util.function.Consumer;
  * @param replication how its volume is being copied, and what diverged
  * @param backups null unless its specification says {@code backup:}
  * @param supervision null if there is none of it
- * @param disks bytes of each disk of its machine, by file, as the node that ran it said last (soft state)
+ * @param disks bytes of each disk in its volume, by file, as the node that ran it said last (soft state)
  * @param replacement of its volume by a backup, from the order until a start is confirmed; null for none
  * @param generationId of a machine with a uuid: it changes whenever that may have gone back in time; null for none
  * @param snapshots that people took, oldest first
@@ -191,6 +193,58 @@ public record GuestState(
     /** Whether it wrote last on that node, and the volume is still there. */
     public boolean hasNewestVolumeOn(String node) {
         return lastWriter != null && lastWriter.node().equals(node) && liveCopies.contains(node);
+    }
+
+    /** Whether it has data, runs nowhere, and stays so until somebody starts it. */
+    public boolean isAtRest() {
+        boolean staysDown = phase instanceof GuestPhase.Errored || phase instanceof GuestPhase.Idle && requested != RequestedState.STARTED;
+        return staysDown && runners.isEmpty() && lastWriter != null && !removing;
+    }
+
+    /** Whether that node has a replica that was taken after the guest's last write. */
+    public boolean hasFinalSnapshotOn(String node) {
+        return replicas.containsKey(node) && plan.isFinal(replicas.get(node), finalSnapshot);
+    }
+
+    /**
+     * The node that alone has all its data, in its newest volume, a mirror or a final snapshot. Once a drain has asked for a new last
+     * copy, no earlier one counts: a person may have changed the volume.
+     */
+    public Optional<String> onlyHolder() {
+        if (lastWriter == null) {
+            return Optional.empty();
+        }
+        Set<String> holders = new TreeSet<>();
+        boolean hasVolume = hasNewestVolumeOn(lastWriter.node());
+        boolean isDrained = hasVolume && plan.lastCopy() != null && !plan.lastCopy().occasion().isEmpty();
+        if (hasVolume) {
+            holders.add(lastWriter.node());
+        }
+        if (!isDrained) {
+            completeMirror().ifPresent(complete -> holders.add(complete.node()));
+        }
+        if (!isDrained || plan.lastCopy().taken()) {
+            replicas.keySet().stream().filter(this::hasFinalSnapshotOn).forEach(holders::add);
+        }
+        return holders.stream().findFirst().filter(_ -> holders.size() == 1);
+    }
+
+    public boolean hasUnsavedDataOn(String node) {
+        return onlyHolder().filter(node::equals).isPresent();
+    }
+
+    /** Its specification, with what was requested by command since it was declared. */
+    public GuestSpec specInForce() {
+        return spec.with(GuestSpec::requestedState, requested);
+    }
+
+    /** Bytes of each disk in its volume that its specification does not name, by file. */
+    public Map<String, Long> unusedDisks() {
+        Map<String, Long> unused = new TreeMap<>(disks);
+        if (spec.machine() != null) {
+            spec.machine().disks().forEach(disk -> unused.remove(disk.file()));
+        }
+        return unused;
     }
 
     /** The node that it is on its way to, before its start is ordered there; null for none. */

@@ -15,6 +15,7 @@ final class Settled {
     static boolean isSettled(GuestState guest) {
         return guest.supervised().maintenance() == null
                 && guest.openMigration().isEmpty()
+                && (guest.plan().lastCopy() == null || guest.plan().lastCopy().failure() == null)
                 && switch (guest.phase()) {
                     case GuestPhase.Starting _, GuestPhase.Stopping _ -> true;
                     case GuestPhase.Idle _ -> !guest.isWanted() && !guest.removing();

@@ -51,8 +51,8 @@ final class ReasonCheck {
             assertThat(outcome.decisions())
                     .allMatch(decision -> decision.cause().reason() == null);
         }
-        for (Decision decision :
-                DecisionMaker.decide(before.withRules(RulesVersion.V4), input).decisions()) {
+        for (Decision decision : DecisionMaker.decide(before.withRules(RulesVersion.NEWEST), input)
+                .decisions()) {
             StoredReason reason = decision.cause().reason();
             if (reason != null) {
                 assertThat(sentences(decision.event())).contains(reason.text());

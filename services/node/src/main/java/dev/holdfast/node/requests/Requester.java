@@ -32,7 +32,9 @@ sealed interface Requester {
                         it.spec(),
                         it.earlier(),
                         it.fresh(),
-                        it.changes());
+                        it.changes(),
+                                it.seen(),
+                                it.onlyNew());
             case ClusterSettings it -> it.next(it.version() - 1, it.timing(), beside(it.who()), it.why());
             default -> null;
         });

@@ -203,6 +203,11 @@ final class Storage implements GuestVolumes {
     }
 
     @Override
+    public boolean isInSnapshot(String guest, String file) throws IOException {
+        return new ExpectedContent(driver, guest).includes(file);
+    }
+
+    @Override
     public void acceptIfEmpty(String guest, long epoch) throws IOException {
         new ExpectedContent(driver, guest).acceptIfEmpty(epoch);
     }

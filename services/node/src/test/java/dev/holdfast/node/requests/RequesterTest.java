@@ -72,7 +72,7 @@ class RequesterTest {
     @Test
     void aSpecificationKeepsAllButItsAuthor() {
         Function<String, GuestSpecChange> by =
-                who -> new GuestSpecChange("id", who, "", Instant.EPOCH, null, null, true, List.of("port from 1 to 2"));
+                who -> new GuestSpecChange("id", who, "", Instant.EPOCH, null, null, true, List.of("port from 1 to 2"), null, true);
 
         assertThat(new Requester.User("day", Role.ADMINISTRATE).named(by.apply("root@a")))
                 .contains(by.apply("day (proven; says root@a)"));

@@ -2,12 +2,14 @@ package dev.holdfast.recovery.action;
 
 import dev.holdfast.core.event.GuestEvent.PerformAction;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.network.Duplex;
+import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.DriveChanges;
 import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -99,7 +101,7 @@ public final class GuestActions {
                                         .orElseThrow(() -> new IOException("ask again in a moment"))
                                         .spec(),
                                 order.snapshot());
-            case RESET, POWER_BUTTON, DRIVES -> operate(order, sockets);
+            case RESET, POWER_BUTTON, DRIVES, DELETE_DISK -> operate(order, sockets);
         };
     }
 
@@ -110,7 +112,18 @@ public final class GuestActions {
             if (start == null || start.epoch() != order.epoch() || start.spec().machine() == null) {
                 throw new IOException("it was restarted meanwhile");
             }
+            if (order.action() == GuestAction.DELETE_DISK) {
+                return new DriveChanges(
+                                qemu,
+                                new RunningDrives(start.spec().machine(), sockets),
+                                node.volumes().live(start.spec().storageName()))
+                        .delete(order.disks().getFirst().file());
+            }
             if (order.action() == GuestAction.DRIVES) {
+                new Disks(node.volumes().live(start.spec().storageName()))
+                        .requireRaw(
+                                start.spec().machine().with(MachineSpec::disks, order.disks()),
+                                file -> node.volumes().isInSnapshot(start.spec().storageName(), file));
                 node.volumes().expectDisks(start.spec().storageName(), order.disks());
                 return new DriveChanges(
                                 qemu,

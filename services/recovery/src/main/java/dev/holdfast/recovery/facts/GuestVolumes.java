@@ -55,6 +55,11 @@ public interface GuestVolumes {
     /** Whether a live volume is here, can be read and is not empty. Cheap if it is not. */
     boolean holdsData(String guest) throws IOException;
 
+    /** Whether the newest snapshot here holds that file. */
+    default boolean isInSnapshot(String guest, String file) throws IOException {
+        return false;
+    }
+
     /** If the live volume is empty now, that is no damage, whatever the snapshots up to that epoch hold. */
     void acceptIfEmpty(String guest, long epoch) throws IOException;
 

@@ -34,6 +34,9 @@ record LastWrites(StartGuest start, MachineSockets sockets, GuestVolumes volumes
     }
 
     private Void save() throws IOException {
+        // What QEMU wrote says nothing about a file that somebody has put in a disk's place.
+        new RunningDrives(start.spec().machine(), sockets)
+                .requireSameFiles(volumes.live(start.spec().storageName()));
         try (MonitorDialog qemu = new MonitorDialog(sockets.copies(), WITHIN)) {
             for (var disk :
                     new RunningDrives(start.spec().machine(), sockets).disks().entrySet()) {

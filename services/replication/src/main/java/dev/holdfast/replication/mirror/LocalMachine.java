@@ -7,6 +7,7 @@ import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.Likeness;
 import dev.holdfast.qemu.command.RunningDrives;
 import dev.holdfast.qemu.command.Tpm;
@@ -66,16 +67,26 @@ record LocalMachine(
                 ? List.<MachineDisk>of()
                 : wanted.machine().disks()) {
             boolean isOwn = disks().containsKey(Path.of(disk.file()).normalize().toString());
-            if (isOwn && disk.sizeBytes() != null && disk.sizeBytes() > Files.size(live.resolve(disk.file()))) {
+            Path file = live.resolve(disk.file());
+            if (isOwn
+                    && disk.sizeBytes() != null
+                    && disk.sizeBytes() > Files.size(file)
+                    && Disks.canHave(file, disk.sizeBytes())) {
                 return true;
             }
         }
         return false;
     }
 
+    /** QEMU opens a disk anew by its name when a mirror is attached or detached. */
+    void requireSameDisks() throws IOException {
+        new RunningDrives(start.spec().machine(), sockets).requireSameFiles(live);
+    }
+
     /** Fails unless its folder can be listed, each disk opened for writing, and its firmware's files read. It changes nothing. */
     void requireSoundVolume() throws IOException {
         FileTree.children(live);
+        requireSameDisks();
         for (String disk : disks().keySet()) {
             FileChannel.open(live.resolve(disk), StandardOpenOption.READ, StandardOpenOption.WRITE)
                     .close();

@@ -68,7 +68,7 @@ public final class MirrorSession implements Runnable {
                     }
                     flushes = true;
                 }
-                case PING -> {}
+                case PING -> log.requirePresent();
                 case WRITE, ZERO, REPLACE, CUT -> append(change);
             }
             count++;

@@ -127,7 +127,8 @@ final class RelayedDisks implements Closeable {
         return machine.start().epoch() + "-" + disk.getValue();
     }
 
-    private QuorumDrive drive(MonitorDialog qemu, Map.Entry<String, String> disk) {
+    private QuorumDrive drive(MonitorDialog qemu, Map.Entry<String, String> disk) throws IOException {
+        machine.requireSameDisks();
         return new QuorumDrive(qemu, disk.getValue(), machine.live().resolve(disk.getKey()));
     }
 

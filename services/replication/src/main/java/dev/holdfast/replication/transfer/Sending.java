@@ -2,6 +2,7 @@ package dev.holdfast.replication.transfer;
 
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Connection;
+import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.BufferedInputStream;
@@ -189,7 +190,8 @@ final class Sending {
             return new SendOutcome.Failed(
                     SendOutcome.Reason.STALLED, "nothing moved for " + config.stallLimit().toMillis() + " ms");
         }
-        Optional<Answer> said = answered ? lastWords() : Optional.empty();
+        // It has nothing to say about damage in the store here.
+        Optional<Answer> said = answered && !(failure instanceof WrongContent) ? lastWords() : Optional.empty();
         if (said.isPresent() && said.get() instanceof Answer.Failed failed) {
             return notStored(failed);
         }

@@ -11,6 +11,7 @@ import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.BackupObservation;
@@ -30,6 +31,9 @@ public final class BackupRequests {
 
     /** A request that has no order after so long is given up. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(30);
+
+    /** The epoch in {@link BackupWait#asked} while the guest moves, and no run can be asked. */
+    private static final long AFTER_THE_MOVE = -1;
 
     private BackupRequests() {}
 
@@ -65,6 +69,8 @@ public final class BackupRequests {
         }
         if (StoppedBackup.isStopped(guest)) {
             StoppedBackup.ask(turn, guest);
+        } else if (isMoving(turn.state(), guest)) {
+            askAfterTheMove(turn, guest);
         } else {
             replicateNow(turn, guest, command.id());
         }
@@ -128,6 +134,9 @@ public final class BackupRequests {
                             name,
                             owner);
         }
+        if (isMoving(state, guest)) {
+            return null;
+        }
         if (!StoppedBackup.isStopped(guest)) {
             return Reason.of(
                     "backup-source-changing",
@@ -164,6 +173,17 @@ public final class BackupRequests {
                 : Reason.of("no-proof-now", "%s: %s; 'status' shows the nodes", guest.name(), obstacle);
     }
 
+    private static boolean isMoving(ClusterState state, GuestState guest) {
+        return state.hasRules(RulesVersion.V5)
+                && guest.isWanted()
+                && (guest.move() != null || guest.openMigration().isPresent());
+    }
+
+    private static void askAfterTheMove(Turn turn, GuestState guest) {
+        Runner nobody = new Runner(guest.lastWriter().node(), guest.lastWriter().incarnation(), AFTER_THE_MOVE);
+        turn.observe(state -> BackupObservation.awaited(state, guest.name(), nobody, null));
+    }
+
     private static void replicateNow(Turn turn, GuestState guest, String command) {
         Runner runner = ((GuestPhase.Running) guest.phase()).runner();
         turn.decide(
@@ -195,6 +215,13 @@ public final class BackupRequests {
         } else if (report instanceof ReplicaReport.SnapshotDropped dropped
                 && command.equals(dropped.command())
                 && dropped.epoch() == wait.asked().epoch()) {
+            boolean hasRunEnded = !(guest.phase() instanceof GuestPhase.Running running
+                    && running.runner().equals(wait.asked()));
+            if (isMoving(turn.state(), guest)
+                    || turn.state().hasRules(RulesVersion.V5) && guest.isWanted() && hasRunEnded) {
+                askAfterTheMove(turn, guest);
+                return;
+            }
             giveUp(
                     turn,
                     guest.name(),
@@ -212,7 +239,9 @@ public final class BackupRequests {
             return;
         }
         if (guest.phase() instanceof GuestPhase.Running running) {
-            if (!running.runner().equals(wait.asked()) && BackupOrders.blockerOf(turn.state()) == null) {
+            if (!running.runner().equals(wait.asked())
+                    && !isMoving(turn.state(), guest)
+                    && BackupOrders.blockerOf(turn.state()) == null) {
                 replicateNow(turn, guest, guest.backups().request().commandId());
             }
         } else if (StoppedBackup.isAwaited(wait)) {

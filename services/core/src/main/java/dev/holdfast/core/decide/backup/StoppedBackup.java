@@ -2,6 +2,7 @@ package dev.holdfast.core.decide.backup;
 
 import dev.holdfast.core.backup.BackupWait;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.snapshot.LastCopies;
 import dev.holdfast.core.decide.start.Starts;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
@@ -74,6 +75,7 @@ final class StoppedBackup {
             take(turn, guest, wait, taken.snapshot());
         } else if (report instanceof ReplicaReport.ReplicationFailed failed
                 && failed.snapshot() == null
+                && !LastCopies.isOfLastCopy(guest, failed)
                 && failed.incarnation().equals(wait.asked().incarnation())
                 && !hasArrived(guest, wait)) {
             BackupRequests.giveUp(

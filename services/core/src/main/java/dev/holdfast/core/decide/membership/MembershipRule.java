@@ -1,6 +1,7 @@
 package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
@@ -91,7 +92,7 @@ final class MembershipRule {
             if (guest.mayRunOn(name)) {
                 return Reason.of("node-may-run-guest", "%s may still run on %s", guest.name(), name);
             }
-            if (needs(guest, name)) {
+            if (needs(state, guest, name)) {
                 return Reason.of(
                         "node-has-newest-data",
                         "the newest data of %s is on %s: start the node, or give the data up first with 'guest "
@@ -111,7 +112,8 @@ final class MembershipRule {
     }
 
     /** Whether something is lost with the node that nobody has given up. */
-    private static boolean needs(GuestState guest, String node) {
-        return !guest.removing() && !guest.lossAccepted() && (guest.hasNewestVolumeOn(node) || NodeCommands.isOnlyOn(guest, node));
+    private static boolean needs(ClusterState state, GuestState guest, String node) {
+        boolean hasNewest = state.hasRules(RulesVersion.V5) && guest.isAtRest() ? guest.hasUnsavedDataOn(node) : guest.hasNewestVolumeOn(node);
+        return !guest.removing() && !guest.lossAccepted() && (hasNewest || NodeCommands.isOnlyOn(guest, node));
     }
 }

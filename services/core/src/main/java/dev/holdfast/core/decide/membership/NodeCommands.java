@@ -4,9 +4,11 @@ import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
@@ -143,12 +145,30 @@ public final class NodeCommands {
                 .map(GuestState::name)
                 .toList();
         return only.isEmpty()
-                ? null
+                ? refusalOfUnsaved(state, node.name())
                 : Reason.of(
                         "only-copy",
                         "no other node holds a copy of %s: repair the machine, or give the data up first with 'guest "
                                 + "accept-loss' or 'guest remove'",
                         String.join(", ", only));
+    }
+
+    /** A guest that was running when its host died is not named: its failover states that loss, and keeps to its limit. */
+    private static Reason refusalOfUnsaved(ClusterState state, String node) {
+        List<String> unsaved = state.guests().values().stream()
+                .filter(guest -> guest.isAtRest()
+                        || guest.isWanted() && guest.phase() instanceof GuestPhase.Idle && !guest.volumes().crashed())
+                .filter(guest -> !guest.lossAccepted() && guest.hasUnsavedDataOn(node))
+                .map(GuestState::name)
+                .toList();
+        return unsaved.isEmpty() || !state.hasRules(RulesVersion.V5)
+                ? null
+                : Reason.of(
+                        "last-writes-unsaved",
+                        "the last writes of %s are only on %s: start that node and the guest, or give them up first with "
+                                + "'guest accept-loss'",
+                        String.join(", ", unsaved),
+                        node);
     }
 
     /** Whether what the guest has is on that node and nowhere else. */

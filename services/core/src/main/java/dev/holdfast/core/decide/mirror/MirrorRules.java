@@ -103,7 +103,7 @@ public final class MirrorRules {
         }
     }
 
-    static void distrust(Turn turn, GuestState guest, Reason reason) {
+    public static void distrust(Turn turn, GuestState guest, Reason reason) {
         guest.completeMirror()
                 .ifPresent(mirror ->
                         turn.decide(Rule.R11_PROMOTION, reason, text -> changed(turn, guest, mirror.lost(text))));

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.message.GuestAction;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.OperatorCommand;
@@ -49,16 +50,37 @@ public final class ActionRules {
                         StoredText.of(command.who()),
                         request.action(),
                         request.action().hasViewer() ? request.viewer() : null,
-                        request.action() == GuestAction.DRIVES
-                                ? guest.spec().machine().disks()
-                                : List.of(),
+                        disksOf(guest, request),
                         request.action() == GuestAction.CHECK_ROLLBACK
                                 ? snapshot(guest, request).orElseThrow()
                                 : null));
         return Optional.empty();
     }
 
+    private static List<MachineDisk> disksOf(GuestState guest, OperatorCommand.RequestAction request) {
+        if (request.action() == GuestAction.DELETE_DISK) {
+            return List.of(
+                    MachineDisk.builder().set(MachineDisk::file, request.disk()).build());
+        }
+        return request.action() == GuestAction.DRIVES ? guest.spec().machine().disks() : List.of();
+    }
+
     private static Reason refusal(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
+        if (request.action() == GuestAction.DELETE_DISK
+                && (request.disk() == null || !guest.unusedDisks().containsKey(request.disk()))) {
+            return Reason.of(
+                    "no-unused-disk",
+                    "%s has no unused disk '%s'",
+                    guest.name(),
+                    StoredText.of(String.valueOf(request.disk())));
+        }
+        if (request.action() == GuestAction.DELETE_DISK && guest.move() != null) {
+            return Reason.of("starting-or-moving", "%s is starting or moving; ask again in a moment", guest.name());
+        }
+        return refusalOfAny(state, guest, request);
+    }
+
+    private static Reason refusalOfAny(ClusterState state, GuestState guest, OperatorCommand.RequestAction request) {
         if (request.action() == GuestAction.CHECK_ROLLBACK
                 && snapshot(guest, request).isEmpty()) {
             return SnapshotRules.unknown(guest, String.valueOf(request.snapshot()));

@@ -164,7 +164,8 @@ public final class SnapshotRules {
                 case ReplicaReport.SnapshotDropped dropped
                 when wanted.command().equals(dropped.command()) -> giveUp(turn, guest, wanted, dropped.reason());
                 case ReplicaReport.ReplicationFailed failed
-                when isFromStoppedVolume && failed.snapshot() == null -> giveUp(turn, guest, wanted, failed.reason());
+                when isFromStoppedVolume && failed.snapshot() == null && !LastCopies.isOfLastCopy(guest, failed) ->
+                    giveUp(turn, guest, wanted, failed.reason());
                 default -> {}
             }
         }

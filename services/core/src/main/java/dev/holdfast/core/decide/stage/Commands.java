@@ -9,11 +9,13 @@ import dev.holdfast.core.decide.fencing.WatchdogRules;
 import dev.holdfast.core.decide.membership.NodeCommands;
 import dev.holdfast.core.decide.mirror.LiveMoves;
 import dev.holdfast.core.decide.mirror.Migrations;
+import dev.holdfast.core.decide.order.Dependents;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.plan.IsoRules;
 import dev.holdfast.core.decide.plan.PlanRules;
 import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.decide.snapshot.ActionRules;
+import dev.holdfast.core.decide.snapshot.LastCopies;
 import dev.holdfast.core.decide.snapshot.SnapshotRules;
 import dev.holdfast.core.decide.start.GuestMaintenance;
 import dev.holdfast.core.decide.storage.Deletions;
@@ -128,13 +130,13 @@ public final class Commands {
         if (!guest.removing()) {
             turn.decide(Rule.OPERATOR, new GuestEvent.GuestRemoving(guest.name(), leaveRunning));
         }
-        return Answer.yes(
-                leaveRunning
-                        ? Reason.of(
-                                "guest-left-running",
-                                "%s is left as it is, and forgotten once nothing can run it; its volumes stay",
-                                guest.name())
-                        : Reason.of("guest-removed", "%s is stopped and forgotten; its volumes stay", guest.name()));
+        Reason removed = leaveRunning
+                ? Reason.of(
+                        "guest-left-running",
+                        "%s is left as it is, and forgotten once nothing can run it; its volumes stay",
+                        guest.name())
+                : Reason.of("guest-removed", "%s is stopped and forgotten; its volumes stay", guest.name());
+        return Answer.yes(Dependents.named(turn.state(), guest.name(), removed));
     }
 
     private static Answer start(Turn turn, GuestState guest) {
@@ -162,13 +164,13 @@ public final class Commands {
 
     private static Answer stop(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.STOPPED));
-        return Answer.yes(Reason.of("stop-requested", "%s is wanted stopped", guest.name()));
+        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("stop-requested", "%s is wanted stopped", guest.name())));
     }
 
     private static Answer disable(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.DISABLED));
         clearError(turn, guest);
-        return Answer.yes(Reason.of("guest-disabled", "%s is disabled", guest.name()));
+        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("guest-disabled", "%s is disabled", guest.name())));
     }
 
     private static Answer ignore(Turn turn, GuestState guest) {
@@ -203,7 +205,7 @@ public final class Commands {
     }
 
     private static Answer acceptLoss(Turn turn, GuestState guest) {
-        if (guest.waiting() == null) {
+        if (guest.waiting() == null && !LastCopies.isStranded(turn.state(), guest)) {
             return Answer.no(Reason.of("not-waiting", "%s does not wait for anything", guest.name()));
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.LossAccepted(guest.name()));

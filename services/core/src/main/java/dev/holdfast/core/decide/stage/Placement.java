@@ -22,6 +22,7 @@ import dev.holdfast.core.decide.start.NextStep;
 import dev.holdfast.core.decide.start.Runners;
 import dev.holdfast.core.decide.storage.Deletions;
 import dev.holdfast.core.decide.storage.DiskSizeRule;
+import dev.holdfast.core.decide.snapshot.LastCopies;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
@@ -73,6 +74,7 @@ public final class Placement implements Stage {
             settle(turn, guest);
         }
         Deletions.run(turn);
+        LastCopies.run(turn);
         Duration before = turn.state().clock().now();
         Alerting.run(turn);
         BackupRules.run(turn, before);
@@ -117,12 +119,14 @@ public final class Placement implements Stage {
                 + turn.state().guests().get(name));
     }
 
-    private static void onSpec(Turn turn, GuestSpecChange change) {
-        if (turn.state().answered().contains(change.commandId())) {
+    private static void onSpec(Turn turn, GuestSpecChange written) {
+        if (turn.state().answered().contains(written.commandId())) {
             return;
         }
-        String name = change.spec().name();
-        Reason refusal = refusalOf(turn, change);
+        String name = written.spec().name();
+        SpecChanges.Applied applied = SpecChanges.apply(written, turn.state().guests().get(name));
+        GuestSpecChange change = applied.change();
+        Reason refusal = applied.refusal() != null ? applied.refusal() : refusalOf(turn, change);
         if (refusal == null) {
             GuestState known = turn.state().guests().get(name);
             BackupRules.beforeDeclaring(turn, known, change.spec());

@@ -1,5 +1,6 @@
 package dev.holdfast.operations.guest;
 
+import dev.holdfast.core.decide.order.Dependents;
 import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.event.StorageEvent;
 import dev.holdfast.core.message.OperatorCommand;
@@ -66,12 +67,19 @@ public final class DataDeletion {
         String what = known == null
                 ? "This deletes what a removed guest " + guest + " has left"
                 : "This stops and removes " + guest + ", and deletes its data";
-        confirm.accept(what + " on every node: volumes, replicas and branches. It cannot be undone. Backups stay.");
+        Set<String> dependents = Dependents.of(state, guest);
+        confirm.accept(what + " on every node: volumes, replicas and branches. It cannot be undone. Backups stay."
+                + (dependents.isEmpty()
+                        ? ""
+                        : " These guests require it, and stay down without it: " + String.join(", ", dependents)
+                                + "."));
         OperatorCommand.Request request = new OperatorCommand.DeleteGuestData(guest);
         try (Timeline events = Timeline.fromNow(context.access())) {
             Operator.Answer answer = context.operator()
                     .ask(UUID.randomUUID().toString(), request, SeenRule.of(state, request, _ -> Optional.empty()))
                     .orRefused();
+            dependents.forEach(
+                    other -> context.say("warning: " + other + " requires " + guest + ", and stays down without it"));
             if (known != null) {
                 context.operator().withdraw(guest);
             }

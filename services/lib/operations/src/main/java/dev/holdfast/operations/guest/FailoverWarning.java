@@ -1,7 +1,6 @@
 package dev.holdfast.operations.guest;
 
 import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.Needs;
@@ -34,10 +33,10 @@ public final class FailoverWarning {
     private FailoverWarning() {}
 
     /** Declares the guest, and warns of what that has changed. */
-    static Operator.Answer declare(OperationContext context, GuestSpec spec, EarlierData earlier, boolean fresh) {
+    static Operator.Answer declare(OperationContext context, GuestSpec spec, Supplier<Operator.Answer> declaration) {
         StateReader reader = new StateReader(context.access());
         ClusterState before = reader.stateOrEmpty();
-        Operator.Answer answer = context.operator().declare(before, spec, earlier, fresh);
+        Operator.Answer answer = declaration.get();
         Consumer<String> warn = sentence -> context.say("warning: " + PlainText.line(sentence));
         try {
             if (answer.accepted()) {

@@ -102,19 +102,16 @@ public final class FirstStart {
                 context, new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted),
                 known == null ? null : known.spec(), state);
         GuestSpec addressed = isCopy && wanted.machine() != null ? ProcessorChoice.withCpu(fixed, wanted.machine().cpu()) : fixed;
-        declare(new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done());
+        GuestSpec tied = new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done();
+        (known == null ? context.operator().add(tied, null, false) : context.operator().declare(tied)).orFailed();
         if (wanted.requestedState() != RequestedState.STARTED) {
             return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"
                     .formatted(wanted.name(), node.name(), opening(wanted.name()));
         }
         awaitStarted(wanted.name());
-        declare(isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed);
+        context.operator().change(tied, isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed).orFailed();
         return "%s runs on %s. Other nodes can take over once they have a replica. Check with './holdfast replicas'."
                 .formatted(wanted.name(), node.name());
-    }
-
-    private void declare(GuestSpec spec) {
-        context.operator().declare(spec).orFailed();
     }
 
     private void awaitStarted(String guest) {

@@ -74,7 +74,8 @@ public final class FixedHardware {
 
     /** The hardware address of that card, if the specification names none. */
     public static String defaultMac(GuestSpec spec, int card) {
-        return MachineProgram.defaultMac(spec.storageName(), card);
+        return MachineProgram.defaultMac(
+                spec.storageName(), spec.machine().cardSlots().get(card));
     }
 
     /** A copy that runs beside its original is another machine. Its disks keep their numbers: it mounts by them. */

@@ -68,9 +68,18 @@ public record GuestDeclaration(OperationContext context) {
     /** @param assignments each as {@code probe.timeout=2s}; an empty value restores the default */
     public Result set(String guest, List<String> assignments) {
         GuestState known = KnownGuest.named(context.access(), guest);
-        SpecEdit edit = new SpecEdit(inForce(known));
+        SpecEdit edit = new SpecEdit(known.specInForce());
         assignments.forEach(edit::set);
-        return new SpecChange(context, known, completed(known, edit, assignments)).declare();
+        GuestSpec changed = completed(known, edit, assignments);
+        // As a file does, a whole list that leaves the serial numbers out keeps them.
+        boolean isRetyped =
+                assignments.stream().anyMatch(each -> each.startsWith("machine=") || each.startsWith("machine.disks="));
+        boolean hadMachine = known.spec().machine() != null;
+        return new SpecChange(
+                        context,
+                        known,
+                        isRetyped && hadMachine ? FixedHardware.of(changed, known.spec(), List.of()) : changed)
+                .declare();
     }
 
     /**
@@ -81,18 +90,13 @@ public record GuestDeclaration(OperationContext context) {
      */
     public Changed change(String guest, Function<GuestSpec, Map<String, Object>> values) {
         GuestState known = KnownGuest.named(context.access(), guest);
-        GuestSpec before = inForce(known);
+        GuestSpec before = known.specInForce();
         Map<String, Object> wanted = values.apply(before);
         SpecEdit edit = new SpecEdit(before);
         wanted.forEach(edit::put);
         GuestSpec changed = completed(known, edit, wanted.keySet());
         new SpecChange(context, known, changed).declare().answer().orFailed();
         return new Changed(SpecDifference.between(before, changed), NextStart.keys(known, changed));
-    }
-
-    /** A guest that was stopped or started by command since it was declared stays so. */
-    private static GuestSpec inForce(GuestState known) {
-        return known.spec().with(GuestSpec::requestedState, known.requested());
     }
 
     /** @param edited each begins with a key */
@@ -124,7 +128,8 @@ public record GuestDeclaration(OperationContext context) {
                     .flatMap(removed -> (fresh ? removed.inTheWay() : removed.warnings("the imported data")).stream())
                     .forEach(warning -> context.say("warning: " + warning));
         }
-        Operator.Answer answer = FailoverWarning.declare(context, fixed, left.orElse(null), fresh);
+        Operator.Answer answer =
+                FailoverWarning.declare(context, fixed, () -> context.operator().add(fixed, left.orElse(null), fresh));
         if (left.isEmpty() || !answer.accepted()) {
             return answer;
         }

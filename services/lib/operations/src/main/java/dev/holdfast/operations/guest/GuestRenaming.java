@@ -1,6 +1,5 @@
 package dev.holdfast.operations.guest;
 
-import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -79,8 +78,7 @@ public record GuestRenaming(OperationContext context, String guest, String to) {
         }
         renamed.get()
                 .filter(now -> !now.removing())
-                .ifPresent(
-                        now -> context.operator().declare(now.spec().with(GuestSpec::requestedState, now.requested())));
+                .ifPresent(now -> context.operator().change(now.specInForce(), now.specInForce()));
         if (!states.state().guests().containsKey(guest)) {
             context.operator().withdraw(guest);
         }

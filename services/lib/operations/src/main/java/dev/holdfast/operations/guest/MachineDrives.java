@@ -43,8 +43,24 @@ public record MachineDrives(OperationContext context, String guest) {
                 true);
     }
 
-    /** On scsi if the machine has that, else as its first disk. */
+    /** Adds an empty disk. */
     public Operator.Answer addDisk(String file, long bytes) {
+        if (KnownGuest.named(context.access(), guest).unusedDisks().containsKey(file)) {
+            throw Failure.failed(
+                    ("%1$s has an unused disk %2$s with data. Choose another name, take it back with './holdfast guest "
+                                    + "attach-disk %1$s %2$s', or delete it with './holdfast guest delete-disk %1$s %2$s'")
+                            .formatted(guest, file));
+        }
+        return add(file, bytes);
+    }
+
+    /** Without a size, so that no empty disk can take its place. */
+    Operator.Answer attachDisk(String file) {
+        return add(file, null);
+    }
+
+    /** On scsi if the machine has that, else as its first disk. */
+    private Operator.Answer add(String file, Long bytes) {
         return change(
                 disks -> disks.add(MachineDisk.builder()
                         .set(MachineDisk::file, file)
@@ -65,7 +81,7 @@ public record MachineDrives(OperationContext context, String guest) {
         if (known.spec().machine() == null || known.removing()) {
             throw Failure.badInput(guest + (known.removing() ? " is being removed" : " is not a virtual machine"));
         }
-        GuestSpec before = known.spec().with(GuestSpec::requestedState, known.requested());
+        GuestSpec before = known.specInForce();
         GuestSpec changed;
         try {
             List<MachineDisk> disks = new ArrayList<>(before.machine().disks());
@@ -74,19 +90,33 @@ public record MachineDrives(OperationContext context, String guest) {
         } catch (InvalidGuestSpec invalid) {
             throw Failure.badInput(invalid.getMessage());
         }
-        Operator.Answer declared = context.operator()
-                .declare(state, FixedHardware.of(context, changed, before, state), null, false)
-                .orFailed();
+        new SpecChange(context, known, changed).requireDisksFit();
+        GuestSpec fixed = FixedHardware.of(context, changed, before, state);
+        Operator.Answer declared = context.operator().change(before, fixed).orFailed();
+        if (isAttachedAndGone(known, fixed)) {
+            context.operator().change(fixed, before);
+            throw Failure.failed("somebody has deleted that disk meanwhile. Nothing was changed");
+        }
         var request = new OperatorCommand.RequestAction(guest, GuestAction.DRIVES, null);
         if (known.runners().isEmpty() || !context.operator().canAsk(request)) {
             return declared.withText("the drives of " + guest + " change at its next start");
         }
         Operator.Answer answer = context.operator().ask(request);
         if (!answer.accepted() && undo) {
-            context.operator().declare(before);
+            context.operator().change(fixed, before);
         }
         return answer.accepted() || undo
                 ? answer
                 : answer.withText(answer.text() + ". The disk is added at the next start");
+    }
+
+    /** The cluster forgets an unused disk when it orders its deletion, and orders none for a disk that is attached. */
+    private boolean isAttachedAndGone(GuestState before, GuestSpec changed) {
+        List<String> attached = changed.machine().disks().stream()
+                .map(MachineDisk::file)
+                .filter(before.unusedDisks()::containsKey)
+                .toList();
+        return !attached.isEmpty()
+                && !KnownGuest.named(context.access(), guest).disks().keySet().containsAll(attached);
     }
 }

@@ -10,10 +10,10 @@ import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.StateReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,12 +36,69 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
         boolean isOnZfs = context.config().dataset().isPresent();
         requireStorage(known.spec(), changed, isOnZfs ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
-        Operator.Answer answer = FailoverWarning.declare(context, changed, null, false);
+        requireDisksFit();
+        GuestSpec spec = withSlots();
+        // To declare a guest that is being removed takes the removal back.
+        Operator.Answer answer = FailoverWarning.declare(
+                context,
+                spec,
+                () -> known.removing()
+                        ? context.operator().declare(spec)
+                        : context.operator().change(known.specInForce(), spec));
         if (answer.accepted()) {
+            sayDisks();
             warnOfAccount();
             resized().forEach(disk -> context.say(growth(disk, new StateReader(context.access()), context.patience())));
         }
-        return new GuestDeclaration.Result(answer, NextStart.keys(known, changed));
+        return new GuestDeclaration.Result(answer, NextStart.keys(known, spec));
+    }
+
+    private GuestSpec withSlots() {
+        GuestSpec kept = CardSlots.kept(known.spec(), changed);
+        if (kept.equals(changed) || context.operator().canDeclare(kept)) {
+            return kept;
+        }
+        context.say(
+                "warning: a network card moves to another slot, and gets that slot's MAC address unless it has 'mac'. "
+                        + "Cards keep their slots after './holdfast schemas register'");
+        return changed;
+    }
+
+    private void sayDisks() {
+        List<String> files = disksOf(changed).map(MachineDisk::file).toList();
+        known.unusedDisks().keySet().stream()
+                .filter(files::contains)
+                .forEach(file -> context.say(
+                        "warning: " + file + " is not empty. It has the data that it had when it was taken out"));
+        disksOf(known.spec())
+                .map(MachineDisk::file)
+                .filter(file -> !files.contains(file) && known.disks().containsKey(file))
+                .forEach(file -> context.say(
+                        "note: %s stays in the volume as an unused disk. See 'guest delete-disk'".formatted(file)));
+    }
+
+    private static Stream<MachineDisk> disksOf(GuestSpec spec) {
+        return Stream.ofNullable(spec.machine())
+                .flatMap(machine -> machine.disks().stream())
+                .filter(disk -> disk.kind() == MachineDisk.Kind.DISK);
+    }
+
+    /** Only a command on the guest's own host can ask its file system. */
+    void requireDisksFit() {
+        Optional<Path> sample = disksOf(known.spec()).findFirst().flatMap(this::fileHere);
+        for (MachineDisk disk :
+                disksOf(changed).filter(each -> each.sizeBytes() != null).toList()) {
+            boolean isNewSize = before(disk)
+                    .filter(old -> disk.sizeBytes().equals(old.sizeBytes()))
+                    .isEmpty();
+            if (isNewSize && sample.isPresent() && !Disks.canHave(sample.get(), disk.sizeBytes())) {
+                throw Failure.failed(
+                        "size %s is more than the file system of %s allows for one file. Give a smaller size, or add a disk"
+                                .formatted(
+                                        ByteSizeText.of(disk.sizeBytes()),
+                                        sample.get().getParent()));
+            }
+        }
     }
 
     static void requireStorage(GuestSpec before, GuestSpec changed, VolumeKind kept) {
@@ -89,6 +146,10 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
     }
 
     private Optional<Long> sizeHere(MachineDisk disk) {
+        return fileHere(disk).map(file -> file.toFile().length());
+    }
+
+    private Optional<Path> fileHere(MachineDisk disk) {
         String name = known.spec().storageName();
         try {
             boolean hasRun = known.lastWriter() != null;
@@ -102,8 +163,8 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
             Path folder = hasRun
                     ? node.live(name)
                     : StagedVolume.place(node.volumes()).resolve(name);
-            return Optional.of(Files.size(folder.resolve(disk.file())));
-        } catch (Failure | IOException notOnThisHost) {
+            return Optional.of(folder.resolve(disk.file())).filter(Files::isRegularFile);
+        } catch (Failure notOnThisHost) {
             return Optional.empty();
         }
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.operations.node;
 
 import dev.holdfast.core.decide.membership.Departure;
+import dev.holdfast.core.decide.snapshot.LastCopies;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.core.state.ClusterState;
@@ -55,6 +56,35 @@ public final class Drain {
                     + holding(node).stream().map(Drain::reason).collect(Collectors.joining("; "))
                     + ". The node keeps running but accepts no guests. To stop it with its guests, use 'node stop --no-drain'");
         }
+        awaitLastCopies(node, within);
+        OnlyOnNode.warnings(state(), node).forEach(progress);
+    }
+
+    /** The node may be stopped without them, because its disk keeps the data. A replacement or a removal is refused then. */
+    private void awaitLastCopies(String node, Duration within) {
+        List<String> copying = beingCopied(node);
+        if (!copying.isEmpty()) {
+            progress.accept("copying the stopped guests to other nodes: " + String.join(", ", copying));
+            Waiting.until(() -> beingCopied(node).isEmpty(), within, BETWEEN_LOOKS);
+        }
+        ClusterState state = state();
+        for (GuestState guest : state.guests().values()) {
+            String failure = guest.plan().lastCopy() == null ? null : guest.plan().lastCopy().failure();
+            if (guest.isAtRest() && guest.hasUnsavedDataOn(node)) {
+                progress.accept("warning: the newest data of %s is only on %s%s"
+                        .formatted(guest.name(), node, failure == null ? "" : ": " + PlainReason.of(failure)));
+            } else if (failure != null && guest.hasNewestVolumeOn(node)) {
+                progress.accept("warning: a last copy of %s has failed: %s".formatted(guest.name(), PlainReason.of(failure)));
+            }
+        }
+    }
+
+    private List<String> beingCopied(String node) {
+        ClusterState state = state();
+        return state.guests().values().stream()
+                .filter(guest -> LastCopies.isUnderWay(state, guest, node))
+                .map(GuestState::name)
+                .toList();
     }
 
     private Duration longestStop(String node) {

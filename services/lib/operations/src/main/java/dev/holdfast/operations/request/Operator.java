@@ -59,6 +59,9 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     private static final Duration POLL = Duration.ofMillis(200);
     /** Records in which the answer to a repeated command is looked for. */
     private static final long RECENT = 2_000;
+    /** A record has 64 KiB at most, with its headers and its list of changes. */
+    private static final int MOST_SPEC_BYTES = 56 << 10;
+
     private static final String CLOSED = ". The shared operator only reads where a second factor is required. Set HOLDFAST_USER to your "
             + "own name, and run './holdfast login'";
 
@@ -172,31 +175,43 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     }
 
     /**
-     * Declares a guest, or changes its specification.
+     * Declares a guest, or replaces its whole specification.
      *
      * @throws Failure if it cannot be written, or is not answered in time; and if the schemas in force are those of an
      *     older release and would leave out a part of it, such as the account that it runs as
      */
     public Answer declare(GuestSpec spec) {
-        return declare(new StateReader(access).stateOrEmpty(), spec, null, false);
+        return declare(null, spec, null, false, false);
     }
 
     /**
-     * As {@link #declare(GuestSpec)}.
+     * Declares a new guest. It is refused if somebody else has added one of that name.
      *
-     * @param before as it was just read; the log says what differs from it
      * @param earlier what a removed guest of that name left, for the new one to go on with; null to begin with an empty volume
      * @param fresh whether the replicas of a new guest may replace those of the removed one; ignored before rules 4
      */
-    public Answer declare(ClusterState before, GuestSpec spec, EarlierData earlier, boolean fresh) {
+    public Answer add(GuestSpec spec, EarlierData earlier, boolean fresh) {
+        return declare(null, spec, earlier, fresh, true);
+    }
+
+    /** Changes the keys in which the two differ, and leaves the others as they are when the cluster reads it. */
+    public Answer change(GuestSpec seen, GuestSpec spec) {
+        return declare(seen, spec, null, false, false);
+    }
+
+    /** Before rules 5, the record cannot say what was seen, and replaces the whole specification. */
+    private Answer declare(GuestSpec seen, GuestSpec spec, EarlierData earlier, boolean fresh, boolean onlyNew) {
+        ClusterState before = new StateReader(access).stateOrEmpty();
+        boolean isConditional = before.hasRules(RulesVersion.V5);
         String id = UUID.randomUUID().toString();
         boolean hasNewSchemas = before.hasRules(RulesVersion.V4);
         GuestState known = before.guests().get(spec.name());
         List<String> changes = known == null || !hasNewSchemas
                 ? List.of()
-                : SpecDifference.between(known.spec().with(GuestSpec::requestedState, known.requested()), spec);
+                : SpecDifference.between(seen == null ? known.specInForce() : seen, spec);
         GuestSpecChange declared = new GuestSpecChange(
-                id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh && hasNewSchemas, changes);
+                id, who, why, Instant.now().truncatedTo(ChronoUnit.MILLIS), spec, earlier, fresh && hasNewSchemas, changes,
+                isConditional && seen != null && fitTogether(seen, spec) ? seen : null, isConditional && onlyNew);
         try (Timeline events = Timeline.fromNow(access); StateProgress state = StateProgress.fromNow(access)) {
             boolean isPlain = canDeclare(spec);
             if (isPlain && !isCarried(declared)) {
@@ -216,6 +231,14 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
             Position written = write(record(TopicCatalogue.GUEST_SPECS, spec.name(), declared));
             return await(events, state, written, event -> toCommand(id, event));
         }
+    }
+
+    private boolean fitTogether(GuestSpec seen, GuestSpec spec) {
+        return Stream.of(seen, spec)
+                .filter(this::canDeclare)
+                .map(each -> record(TopicCatalogue.GUEST_SPECS, each.name(), new GuestSpecChange("", who, why, Instant.EPOCH, each)))
+                .mapToInt(encoded -> encoded.value().length)
+                .sum() <= MOST_SPEC_BYTES;
     }
 
     /** Whether the schemas in force can say all of it. */

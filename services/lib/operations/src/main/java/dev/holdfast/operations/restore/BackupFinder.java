@@ -119,12 +119,22 @@ public final class BackupFinder {
 
     private Chosen choose(BackupTargetAccess at, String guest, String repository, Choice.Wish wish)
             throws BackupException, InterruptedException {
-        return Chosen.from(
+        Chosen chosen = Chosen.from(
                         archive(at, repository),
                         guest,
                         wish,
                         known(guest, repository).orElse(null))
                 .tell(progress);
+        if (isOfEarlierGuest(guest, chosen.choice().id())) {
+            progress.accept("  warning: This backup is of an earlier guest " + guest + ", which was removed.");
+        }
+        return chosen;
+    }
+
+    /** Whether that backup is of a removed guest whose name another one has now. */
+    boolean isOfEarlierGuest(String guest, String backup) {
+        return guests.containsKey(guest)
+                && entries(guest).anyMatch(entry -> entry.backup().id().equals(backup) && entry.removal() != null);
     }
 
     /** The guest's storage name; without a log the name itself. */

@@ -46,7 +46,15 @@ public record ClusterRestore(
         RestoreSite site = site(guest, node == null ? nodeWithData(present) : node);
         try (BackupTargetAccess at = finder.open(guest)) {
             InPlace inPlace = new InPlace(site, guest, InPlace.Patience.USUAL);
-            return inPlace.run(finder.choose(at, guest, inPlace.resuming(wish)), check);
+            Choice.Wish meant = inPlace.resuming(wish);
+            Chosen backup = finder.choose(at, guest, meant);
+            if (meant.id() == null
+                    && finder.isOfEarlierGuest(guest, backup.choice().id())) {
+                throw Failure.failed(
+                        "%s has no such backup of its own. To give it the data of the removed guest, add --backup %s"
+                                .formatted(guest, backup.shortId()));
+            }
+            return inPlace.run(backup, check);
         }
     }
 

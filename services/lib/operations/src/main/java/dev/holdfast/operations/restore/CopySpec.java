@@ -10,6 +10,7 @@ import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -69,6 +70,9 @@ final class CopySpec {
                     .set(GuestSpec::network, address == null ? null : original.network())
                     .set(GuestSpec::machine, machine(sharesAddress))
                     .set(GuestSpec::backup, null)
+                    .set(
+                            GuestSpec::replication,
+                            original.replication().with(ReplicationPolicy::mode, ReplicationPolicy.Mode.SNAPSHOTS))
                     // These bind other guests too, and a copy must not move them.
                     .set(
                             GuestSpec::nodes,
@@ -142,6 +146,10 @@ final class CopySpec {
         List<String> notes = new ArrayList<>();
         moved.forEach((from, to) ->
                 notes.add("The copy uses the address of its node, and port %d in place of %d.".formatted(to, from)));
+        if (original.replication().isSynchronous()) {
+            notes.add(
+                    "The copy has no mirror. Once it is allowed on other nodes, replication.mode=synchronous gives it one.");
+        }
         if (isBridged()) {
             notes.add(
                     "The copy is on the same bridge, with a new MAC. If an address is fixed inside the machine, the copy will take the "

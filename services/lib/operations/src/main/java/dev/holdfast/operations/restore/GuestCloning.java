@@ -51,7 +51,7 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
         }
         stage(original.spec().storageName(), source, copy.spec());
         Operator.Answer answer =
-                context.operator().declare(AdaptedSpec.tied(copy.spec(), List.of(node.name()), List.of()));
+                context.operator().add(AdaptedSpec.tied(copy.spec(), List.of(node.name()), List.of()), null, false);
         if (!answer.accepted()) {
             discard(name);
             return answer;

@@ -233,9 +233,12 @@ public final class InPlace {
     }
 
     private void declare(Rules rules, RequestedState requested) {
+        GuestSpec seen = guest().specInForce();
         site.cluster()
-                .declare(AdaptedSpec.tied(guest().spec(), rules.allowed(), rules.preferred())
-                        .with(GuestSpec::requestedState, requested));
+                .change(
+                        seen,
+                        AdaptedSpec.tied(seen, rules.allowed(), rules.preferred())
+                                .with(GuestSpec::requestedState, requested));
     }
 
     private GuestState await(String what, Predicate<GuestState> condition) {

@@ -20,8 +20,13 @@ record LoggedCluster(OperationContext context, StateReader reader, Operator oper
     }
 
     @Override
-    public void declare(GuestSpec spec) {
-        operator.declare(spec).orFailed();
+    public void add(GuestSpec spec) {
+        operator.add(spec, null, false).orFailed();
+    }
+
+    @Override
+    public void change(GuestSpec seen, GuestSpec spec) {
+        operator.change(seen, spec).orFailed();
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class RestoreAsNewGuest {
             if (site.cluster().guest(name).isPresent()) {
                 throw exists();
             }
-            site.cluster().declare(AdaptedSpec.tied(copy.spec(), List.of(node), List.of()));
+            site.cluster().add(AdaptedSpec.tied(copy.spec(), List.of(node), List.of()));
         }
         return added(backup, copy.spec(), notes);
     }

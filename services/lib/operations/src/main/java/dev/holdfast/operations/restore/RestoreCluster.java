@@ -14,7 +14,10 @@ public interface RestoreCluster {
     ClusterState state();
 
     /** Throws a {@link Failure} if it is refused. */
-    void declare(GuestSpec spec);
+    void add(GuestSpec spec);
+
+    /** Changes the keys in which the two differ, and throws a {@link Failure} if that is refused. */
+    void change(GuestSpec seen, GuestSpec spec);
 
     /** Whether it was accepted. */
     boolean ask(OperatorCommand.Request request);

@@ -165,7 +165,16 @@ public final class SmallCluster implements RestoreCluster {
     }
 
     @Override
-    public void declare(GuestSpec spec) {
+    public void add(GuestSpec spec) {
+        declare(spec);
+    }
+
+    @Override
+    public void change(GuestSpec seen, GuestSpec spec) {
+        declare(spec);
+    }
+
+    void declare(GuestSpec spec) {
         atChange.run();
         apply(new GuestEvent.GuestDeclared(spec.name(), spec));
         GuestState guest = state.guests().get(spec.name());

@@ -44,8 +44,49 @@ public final class Disks {
                 make(file, disk.sizeBytes());
             }
             look(disk, file);
-            if (disk.sizeBytes() != null && Files.size(file) < disk.sizeBytes()) {
+            if (disk.sizeBytes() != null && Files.size(file) < disk.sizeBytes() && canHave(file, disk.sizeBytes())) {
                 grow(file, disk.sizeBytes());
+            }
+        }
+    }
+
+    /** Whether the file system of that file allows that size; true if the file cannot be opened. ext4, for one, ends at 16 TiB. */
+    public static boolean canHave(Path file, long bytes) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            return canSeek(channel, bytes);
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
+    /** lseek(2) refuses an offset beyond the largest file, and changes nothing. */
+    private static boolean canSeek(FileChannel channel, long offset) {
+        try {
+            channel.position(offset);
+            return true;
+        } catch (IOException tooLarge) {
+            return false;
+        }
+    }
+
+    /** Says whether a snapshot holds a disk, by its file. */
+    public interface Snapshots {
+
+        boolean hold(String file) throws IOException;
+    }
+
+    /**
+     * Refuses a disk that a person has brought in another format. One that a snapshot holds has been in use, so its first bytes are
+     * the guest's own and decide nothing: QEMU is told that it is raw.
+     */
+    public void requireRaw(MachineSpec machine, Snapshots snapshots) throws IOException {
+        for (MachineDisk disk : machine.disks()) {
+            Path file = volume.resolve(disk.file());
+            boolean isDisk = disk.kind() == Kind.DISK && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
+            String format = isDisk ? foreignFormat(file) : null;
+            if (format != null && !snapshots.hold(Path.of(disk.file()).normalize().toString())) {
+                throw new IOException("disks: %s is a %s image, and must be raw: qemu-img convert -f %2$s -O raw %1$s NEW, or 'holdfast guest import'"
+                        .formatted(file, format));
             }
         }
     }
@@ -89,11 +130,6 @@ public final class Disks {
         }
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !file.toRealPath().startsWith(volume.toRealPath())) {
             throw new IOException("disks: " + file + " is not a file in the guest's data folder: copy the disk into it");
-        }
-        String format = foreignFormat(file);
-        if (format != null) {
-            throw new IOException("disks: %s is a %s image, and must be raw: qemu-img convert -f %2$s -O raw %1$s NEW, or 'holdfast guest import'"
-                    .formatted(file, format));
         }
         if (isLocked(file)) {
             throw new IOException("disks: another QEMU has " + file + " open: stop it first ('fuser " + file + "' shows it)");

@@ -4,11 +4,13 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineDisk.Bus;
 import dev.holdfast.core.guest.MachineDisk.Kind;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QuorumDrive;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Changes the discs of a running machine, and adds disks to it. It never takes a disk away. */
+/** Changes the discs of a running machine, and adds disks to it. It never takes a disk out. */
 public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume) {
 
     /** Returns what was done, and what waits for the next start. */
@@ -41,6 +43,23 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
             }
         }
         return said.isEmpty() ? "its drives are unchanged" : String.join("; ", said);
+    }
+
+    /** Deletes a file of the volume that is in no drive. */
+    public String delete(String file) throws IOException {
+        Path path = volume.resolve(file).normalize();
+        boolean isInserted = qemu.ask("query-block", "{}").items().stream()
+                .anyMatch(drive -> drive.textAt("/inserted/file").equals(Optional.of(path.toString())));
+        if (isInserted || drives.disks().containsKey(Path.of(file).normalize().toString())) {
+            throw new IOException(file + " is still in the running machine; stop and start it first");
+        }
+        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                || !path.toRealPath().startsWith(volume.toRealPath())) {
+            throw new IOException(file + " is not a file in its volume");
+        }
+        Files.delete(path);
+        Durable.sync(path.getParent());
+        return file + " is deleted";
     }
 
     private Optional<String> changeDisc(String device, String file) throws IOException {
@@ -104,6 +123,7 @@ public record DriveChanges(MonitorDialog qemu, RunningDrives drives, Path volume
             human("drive_del " + device);
             throw refused;
         }
+        drives.noteOpened(volume, List.of(disk.file()));
         new Likeness(drives.sockets()).addDisk(drives.started(), index, disk);
         return disk.file() + " is added";
     }

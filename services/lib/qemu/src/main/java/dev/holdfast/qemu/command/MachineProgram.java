@@ -65,6 +65,7 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         for (Path note : List.of(sockets.addedDisks(), sockets.handedOver(), sockets.loaded(), sockets.arrived())) {
             Files.deleteIfExists(note);
         }
+        new RunningDrives(machine, sockets).noteOpened(live, MachineFiles.of(machine).disks());
         Map<Integer, Tap> taps = taps(spec, machineId, account);
         Map<Integer, String> names = new TreeMap<>();
         taps.forEach((card, tap) -> names.put(card, tap.name()));

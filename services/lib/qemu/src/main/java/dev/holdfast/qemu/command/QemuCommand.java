@@ -182,6 +182,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
     }
 
     private void cards(List<String> all) {
+        List<Integer> slots = machine.cardSlots();
         for (int i = 0; i < machine.network().size(); i++) {
             MachineNetwork card = machine.network().get(i);
             all.addAll(List.of("-netdev", card.bridge() == null
@@ -194,7 +195,7 @@ record QemuCommand(String guest, MachineSpec machine, Here here, Set<String> mis
             };
             // Without a file to boot from the network, which is a package of its own.
             all.addAll(List.of("-device", "%s,netdev=net%d,mac=%s,addr=0x%x,romfile="
-                    .formatted(model, i, card.mac() == null ? mac(guest, i) : card.mac(), FIRST_CARD_SLOT + i)));
+                    .formatted(model, i, card.mac() == null ? mac(guest, slots.get(i)) : card.mac(), FIRST_CARD_SLOT + slots.get(i))));
         }
     }
 

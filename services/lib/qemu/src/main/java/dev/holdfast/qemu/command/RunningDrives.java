@@ -3,10 +3,14 @@ package dev.holdfast.qemu.command;
 import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.file.Damage;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +35,38 @@ public record RunningDrives(MachineSpec started, MachineSockets sockets) {
             devices.put(Path.of(file).normalize().toString(), device(index++));
         }
         return devices;
+    }
+
+    /** To be called when QEMU is about to open the disks, or has opened one more. */
+    void noteOpened(Path volume, Collection<String> files) throws IOException {
+        List<String> lines = new ArrayList<>(opened());
+        for (String file : files) {
+            lines.add(Files.getAttribute(volume.resolve(file), "unix:ino") + " " + file);
+        }
+        AtomicFile.replace(sockets.openedDisks(), String.join("\n", lines));
+        if (Files.notExists(markOfThisRun(), LinkOption.NOFOLLOW_LINKS)) {
+            Files.createFile(markOfThisRun());
+        }
+    }
+
+    /** Fails if a disk's name stands for another file than the one that QEMU has open. A machine of release 0.4 has no note. */
+    public void requireSameFiles(Path volume) throws IOException {
+        for (String line : opened()) {
+            String[] inodeAndFile = line.split(" ", 2);
+            Path file = volume.resolve(inodeAndFile[1]);
+            if (!Files.getAttribute(file, "unix:ino").toString().equals(inodeAndFile[0])) {
+                throw new Damage(file + " was replaced while the machine ran");
+            }
+        }
+    }
+
+    private List<String> opened() throws IOException {
+        return Files.exists(markOfThisRun()) ? Files.readAllLines(sockets.openedDisks()) : List.of();
+    }
+
+    /** Each release empties the folder of the sockets at a start, also one that does not know the note beside it. */
+    private Path markOfThisRun() {
+        return sockets.folder().resolve("inodes-noted");
     }
 
     static String device(int index) {

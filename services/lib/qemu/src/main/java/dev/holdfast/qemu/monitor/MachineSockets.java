@@ -88,6 +88,11 @@ public record MachineSockets(Path folder) {
         return folder.resolve("nbd");
     }
 
+    /** Has the inode of each disk that QEMU has opened. */
+    public Path openedDisks() {
+        return beside(".inodes");
+    }
+
     /** Names the disks that were added while it runs. Outside the folder, which the machine's user may write to. */
     public Path addedDisks() {
         return beside(".disks");

@@ -7,9 +7,11 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.MachineSpec.Accelerator;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +44,32 @@ class PreparationTest {
     }
 
     @Test
+    void aSizeThatTheFileSystemDoesNotAllowKeepsNoMachineDown() throws IOException {
+        Path disk = Files.writeString(volume.resolve("system.raw"), "a system");
+        long size = 64L << 40;
+
+        new Disks(volume).prepare(with(MachineDisk.builder()
+                .set(MachineDisk::file, "system.raw")
+                .set(MachineDisk::sizeBytes, size)
+                .build()));
+
+        assertThat(disk).hasSize(Disks.canHave(disk, size) ? size : 8);
+    }
+
+    @Test
+    void aDiskThatIsReplacedUnderARunningMachineIsNoticedByAnyProcess(@TempDir Path run) throws IOException {
+        Path disk = Files.writeString(volume.resolve("system.raw"), "a system");
+        MachineSpec machine = with(MachineDisk.builder().set(MachineDisk::file, "system.raw").build());
+        MachineSockets sockets = new MachineSockets(Files.createDirectory(run.resolve("vm")));
+        new RunningDrives(machine, sockets).noteOpened(volume, List.of("system.raw"));
+        new RunningDrives(machine, sockets).requireSameFiles(volume);
+
+        Files.move(Files.writeString(volume.resolve("other"), "a system"), disk, StandardCopyOption.REPLACE_EXISTING);
+
+        assertThatThrownBy(() -> new RunningDrives(machine, sockets).requireSameFiles(volume)).hasMessageContaining("was replaced");
+    }
+
+    @Test
     void aMissingDiskIsNamedWithWhatToDo() {
         assertThatThrownBy(() -> new Disks(volume).prepare(with(MachineDisk.builder()
                 .set(MachineDisk::file, "system.raw")
@@ -51,13 +79,16 @@ class PreparationTest {
     }
 
     @Test
-    void anImageThatIsNotRawIsRefused() throws IOException {
+    void anImageThatIsNotRawIsRefusedUnlessTheGuestHasWrittenItIntoItsDisk() throws IOException {
         Files.write(volume.resolve("system.raw"), new byte[] {'Q', 'F', 'I', (byte) 0xfb, 0, 0, 0, 3});
+        MachineSpec machine = with(MachineDisk.builder().set(MachineDisk::file, "system.raw").build());
 
-        assertThatThrownBy(() -> new Disks(volume).prepare(with(MachineDisk.builder()
-                .set(MachineDisk::file, "system.raw")
-                .build())))
+        assertThatThrownBy(() -> new Disks(volume).requireRaw(machine, _ -> false))
                 .hasMessageContaining("is a qcow2 image").hasMessageContaining("qemu-img convert -f qcow2 -O raw");
+
+        new Disks(volume).requireRaw(machine, "system.raw"::equals);
+        new Disks(volume).prepare(machine);
+        new Disks(volume).checkRestored(machine);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.ClusterFile;
+import dev.holdfast.operations.node.OnlyOnNode;
 import dev.holdfast.operations.request.RequestRefused;
 import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.operations.security.ShutOut;
@@ -13,6 +14,7 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.SettingsReader;
+import dev.holdfast.view.read.StateReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,7 @@ public record NodeRemoval(Path data, ClusterConfig config, String node) {
         String answer = "the log knew it no more";
         if (present.nonVoter(node).isPresent()) {
             weigh.accept(Plan.remove(node));
+            OnlyOnNode.warnings(new StateReader(context.access()).state(), node).forEach(context::say);
             List<NonVoter> others = present.nonVoters().stream()
                     .filter(other -> !other.name().equals(node))
                     .toList();

@@ -11,6 +11,7 @@ import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.OperationContext;
+import dev.holdfast.operations.node.OnlyOnNode;
 import dev.holdfast.operations.plan.PlannedWork;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.request.RequestRefused;
@@ -66,6 +67,7 @@ public record NodeReplacement(Path data, ClusterConfig config, String node, Gues
         }
         ReplaceNode request = new ReplaceNode(node, machine.machineId().toString());
         weigh.accept(Plan.of(request));
+        OnlyOnNode.warnings(new StateReader(context.access()).state(), node).forEach(context::say);
         Operator.Answer answer = context.operator().ask(request).orRefused();
         context.say(answer.text());
         if (config.secure()) {

@@ -23,6 +23,20 @@ public record ImageScan(Image from, BitSet stale) {
         void put(int block, ByteBuffer bytes) throws IOException;
     }
 
+    public boolean reads(int block) {
+        return stale == null || stale.get(block);
+    }
+
+    /** One that reads those blocks too. */
+    public ImageScan and(BitSet more) {
+        if (stale == null) {
+            return this;
+        }
+        BitSet both = (BitSet) stale.clone();
+        both.or(more);
+        return new ImageScan(from, both);
+    }
+
     /** @param size of the live file */
     public void read(Path live, long size, Sink sink) throws IOException {
         int count = Blocks.count(size);

@@ -156,7 +156,7 @@ public final class DirectoryDriver implements VolumeDriver {
     public void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {
         ChangeNotes notes = new ChangeNotes(volume(guest).layout);
         if (Entry.Image.isName(disk)) {
-            notes.write(notes.describe(disk), written);
+            notes.write(notes.describe(disk), volume(guest).withTracking(disk, written));
             notes.close();
         }
     }
@@ -346,7 +346,7 @@ public final class DirectoryDriver implements VolumeDriver {
     @Override
     public Increment increment(String guest, Optional<String> common, String snapshot) throws IOException {
         GuestVolume volume = volume(guest);
-        Optional<String> base = common.isPresent() && volume.isSuspect(common.get()) ? Optional.empty() : common;
+        Optional<String> base = common.isPresent() && volume.hasSoundIndexes(volume.imagesOf(common.get())) ? common : Optional.empty();
         Optional<Stored> storedBase = Optional.empty();
         if (base.isPresent()) {
             storedBase = Optional.of(volume.use(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));
@@ -400,6 +400,14 @@ public final class DirectoryDriver implements VolumeDriver {
     public void promote(String guest, LiveOrigin origin) throws IOException {
         withLive(guest, live -> {
             live.promote(origin);
+            return null;
+        });
+    }
+
+    @Override
+    public void renewOrigin(String guest, LiveOrigin origin) throws IOException {
+        withLive(guest, live -> {
+            live.renewOrigin(origin);
             return null;
         });
     }

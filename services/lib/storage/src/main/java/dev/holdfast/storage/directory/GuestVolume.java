@@ -6,10 +6,12 @@ import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,34 @@ final class GuestVolume {
     synchronized VolumeScrub scrub(VolumeDriver driver) {
         scrub = scrub == null ? new VolumeScrub(driver, this) : scrub;
         return scrub;
+    }
+
+    boolean hasSoundIndexes(List<Entry.Image> disks) throws IOException {
+        for (Entry.Image disk : disks) {
+            if (!images.hasSoundIndexes(disk)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Adds what a disk lacks of the snapshot that it was tracked from. A run that took no snapshot knows only the mark of its start.
+     *
+     * @param written blocks by the mark since which the machine has written them
+     */
+    Map<String, BitSet> withTracking(String disk, Map<String, BitSet> written) throws IOException {
+        Map<String, BitSet> all = new HashMap<>(written);
+        ImageWork.Tracking tracking = tracking(disk);
+        if (tracking != null && tracking.first().stale() != null && written.containsKey(tracking.mark())) {
+            for (StoredSnapshot stored : store.all().reversed()) {
+                if (imagesOf(stored.id()).contains(tracking.first().from())) {
+                    all.putIfAbsent(ImageWork.markOf(stored.snapshot()), tracking.first().and(written.get(tracking.mark())).stale());
+                    break;
+                }
+            }
+        }
+        return all;
     }
 
     boolean isSuspect(String snapshot) throws IOException {

@@ -38,6 +38,8 @@ import java.util.stream.Collectors;
  *
  * <p>QEMU copies what a machine wrote since a mark. If it has no mark of the last snapshot, it gets a new one, and then the file is
  * read into a draft. That reading may be torn, but only in blocks that were written after the mark, which QEMU's copy replaces.
+ *
+ * <p>Blocks that are damaged in the store are read into the draft too, and only those: the rest of the live disk may have rotted.
  */
 final class ImageWork {
 
@@ -46,8 +48,17 @@ final class ImageWork {
 
     private static final Duration ASK_MACHINE_EVERY = Duration.ofSeconds(2);
 
-    /** A disk differs from what the scan gives only where the machine wrote since the mark. */
-    record Tracking(String mark, ImageScan scan) {}
+    /**
+     * A disk differs from what the scan gives only where the machine wrote since the mark.
+     *
+     * @param first the scan at the time of the mark, before a snapshot that failed has left its draft in {@code scan}
+     */
+    record Tracking(String mark, ImageScan scan, ImageScan first) {
+
+        Tracking(String mark, ImageScan scan) {
+            this(mark, scan, scan);
+        }
+    }
 
     private final GuestVolume volume;
     private final Optional<Manifest> base;
@@ -118,7 +129,7 @@ final class ImageWork {
     private void draftDisk(LiveFile file, Tracking tracking) throws IOException {
         Image draft = read(notes.describe(file.path()), tracking.scan());
         // If this snapshot fails, the next one goes on from here.
-        volume.track(file.path(), new Tracking(tracking.mark(), new ImageScan(draft, new BitSet())));
+        volume.track(file.path(), new Tracking(tracking.mark(), new ImageScan(draft, new BitSet()), tracking.first()));
         drafts.put(file.path(), draft);
         since.put(file.path(), tracking.mark());
     }
@@ -143,7 +154,6 @@ final class ImageWork {
         Tracking tracking = volume.tracking(file.path());
         if (tracking == null
                 || !marks.contains(tracking.mark())
-                || volume.images.isSuspect(tracking.scan().from())
                 || tracking.scan().from().size() > file.size()) {
             // In this order: whatever was written before the mark has made the note invalid.
             String mark = machine.mark(file.path());
@@ -168,7 +178,7 @@ final class ImageWork {
 
     private Image imageIn(Optional<Manifest> manifest, LiveFile file) {
         return manifest.map(found -> found.image(file.path()))
-                .filter(image -> image.size() <= file.size() && !volume.images.isSuspect(image))
+                .filter(image -> image.size() <= file.size())
                 .orElse(Image.empty(file.path()));
     }
 
@@ -177,12 +187,24 @@ final class ImageWork {
     }
 
     private Image read(LiveFile file, ImageScan scan) throws IOException {
-        try (ImageWriter writer = new ImageWriter(volume.images, scan.from(), steps)) {
-            scan.read(volume.layout.live(), file.size(), (block, bytes) -> {
-                requireMachine();
-                count(bytes);
-                writer.put(block, bytes);
-            });
+        BitSet damaged = volume.images.damagedBlocks(scan.from());
+        BitSet unindexed = new BitSet();
+        Image sound = volume.images.withoutLostPages(scan.from(), unindexed);
+        try (ImageWriter writer = new ImageWriter(volume.images, sound, steps)) {
+            new ImageScan(sound, scan.stale())
+                    .and(damaged)
+                    .and(unindexed)
+                    .read(volume.layout.live(), file.size(), (block, bytes) -> {
+                        requireMachine();
+                        count(bytes);
+                        if (unindexed.get(block)) {
+                            writer.putUnchecked(block, bytes);
+                        } else if (damaged.get(block)) {
+                            writer.repair(block, bytes, scan.reads(block));
+                        } else {
+                            writer.put(block, bytes);
+                        }
+                    });
             return writer.finish(file.attributes(), file.size());
         }
     }

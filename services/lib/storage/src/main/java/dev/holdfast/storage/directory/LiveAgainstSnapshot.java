@@ -30,6 +30,7 @@ import dev.holdfast.storage.volume.PauseLimit;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -108,7 +109,8 @@ final class LiveAgainstSnapshot {
                     throw new Differs();
                 }
             });
-        } catch (Differs | WrongContent uncounted) {
+        } catch (Differs | WrongContent | FileSystemException uncounted) {
+            // What cannot be read is not known to be the same.
             return changed[0] + Math.max(Blocks.BLOCK, image.dataBytes() - read[0]);
         }
         return file.size() == image.size() ? changed[0] : Math.max(1, changed[0]);

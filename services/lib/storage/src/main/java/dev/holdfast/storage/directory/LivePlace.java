@@ -123,6 +123,10 @@ final class LivePlace {
         }
     }
 
+    void renewOrigin(LiveOrigin origin) throws IOException {
+        Durable.replace(layout.origin(), origin.encode(identity(layout.live())).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** The filed origin, if it speaks of the directory that is live now. */
     Optional<LiveOrigin> origin() throws IOException {
         try {
@@ -213,7 +217,9 @@ final class LivePlace {
         try (ReadableSnapshot held = changed.isEmpty() ? null : volume.read(snapshot).orElse(null)) {
             for (Image image : held == null ? Set.<Image>of() : changed.keySet()) {
                 // Another name of the file, outside the volume, would change with it.
-                if (Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1)) {
+                boolean hasOneName = Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1);
+                // The next replica makes the standby from the store instead, and checks each block of it.
+                if (hasOneName && !volume.images.rotten().areIn(image.path())) {
                     new Standby(layout, volume.images, image).adopt(trash.resolve(image.path()), changed.get(image));
                     volume.standby = snapshot;
                 }

@@ -115,11 +115,12 @@ final class SnapshotWork {
             ImageWork images,
             boolean reflink,
             long mostData,
-            Steps steps) {
+            Steps steps)
+            throws IOException {
         this.layout = volume.layout;
         this.images = images;
-        this.deltas = manifest -> ImageDelta.of(
-                volume.images, base.filter(found -> found.manifest().images().stream().noneMatch(volume.images::isSuspect)), manifest);
+        Optional<Stored> usable = base.isPresent() && volume.hasSoundIndexes(base.get().manifest().images()) ? base : Optional.empty();
+        this.deltas = manifest -> ImageDelta.of(volume.images, usable, manifest);
         this.request = request;
         this.form = form;
         this.base = base.map(Reference::of).orElse(Reference.NOTHING);

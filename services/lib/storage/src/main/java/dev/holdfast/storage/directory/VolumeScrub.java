@@ -36,7 +36,7 @@ final class VolumeScrub implements Scrub {
         String disks = hasDisks ? liveIdentity() : "";
         if (live.forgetUnlessOf(disks)) {
             endLivePass();
-            // The standby that a former owner makes of its disks still needs them.
+            // They keep a former owner from making a standby of its disks.
             if (hasDisks) {
                 volume.images.rotten().clear();
             }

@@ -3,12 +3,15 @@ package dev.holdfast.storage.image;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.manifest.BlockHash;
+import dev.holdfast.storage.manifest.BlockHashes;
+import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.InvalidManifest;
 import dev.holdfast.storage.manifest.SnapshotName;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Failure;
+import dev.holdfast.storage.volume.Pace;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -108,9 +112,67 @@ public final class ImageStore {
         }
     }
 
-    /** Such an image is no base for another, which heals the damage: the next one is read or sent whole. */
+    /** A node that receives asks for such an image whole, which heals the damage. */
     public boolean isSuspect(Image image) {
         return !suspect.isEmpty() && indexes(image).anyMatch(suspect::contains);
+    }
+
+    /** Whether another image can build on it. Its checksums still count if only blocks are damaged. */
+    public boolean hasSoundIndexes(Image image) throws IOException {
+        for (int page : suspectPages(image)) {
+            if (folder(image.path(), page)
+                    .readDirect(image.page(page), Pace.NONE)
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Reads the pages in which damage was found. An index that has been lost meanwhile fails the next reader. */
+    public BitSet damagedBlocks(Image image) throws IOException {
+        BitSet damaged = new BitSet();
+        for (int page : suspectPages(image)) {
+            PageFolder folder = folder(image.path(), page);
+            Optional<Page> index = folder.readDirect(image.page(page), Pace.NONE);
+            for (int block = page * Image.PAGE; index.isPresent() && block / Image.PAGE == page; block++) {
+                damaged.set(block, folder.readDirect(index.get(), block).isEmpty());
+            }
+        }
+        return damaged;
+    }
+
+    /**
+     * The image with holes for the pages whose index is damaged, so that the others still count.
+     *
+     * @param lost gets the blocks of those pages
+     */
+    public Image withoutLostPages(Image image, BitSet lost) throws IOException {
+        if (hasSoundIndexes(image)) {
+            return image;
+        }
+        BlockHashes.Builder kept = new BlockHashes.Builder(image.pages().count());
+        long dataBytes = 0;
+        for (int page : pages(image).toArray()) {
+            Optional<Page> index = folder(image.path(), page).readDirect(image.page(page), Pace.NONE);
+            if (index.isPresent()) {
+                kept.set(page, image.page(page).bytes());
+                dataBytes += Blocks.BLOCK
+                        * IntStream.range(0, Image.PAGE)
+                                .filter(block -> index.get().version(block) != Page.HOLE)
+                                .count();
+            } else {
+                lost.set(page * Image.PAGE, (page + 1) * Image.PAGE);
+            }
+        }
+        return new Image(image.path(), image.attributes(), image.size(), dataBytes, kept.build());
+    }
+
+    private int[] suspectPages(Image image) {
+        return pages(image)
+                .limit(suspect.isEmpty() ? 0 : Long.MAX_VALUE)
+                .filter(page -> suspect.contains(folder(image.path(), page).index(image.page(page))))
+                .toArray();
     }
 
     boolean isSuspect(Path index) {
@@ -159,11 +221,15 @@ public final class ImageStore {
     }
 
     private Stream<Path> indexes(Image image) {
+        return pages(image).mapToObj(page -> folder(image.path(), page).index(image.page(page)));
+    }
+
+    /** Those with data. */
+    private static IntStream pages(Image image) {
         return IntStream.iterate(
-                        image.pages().nextData(0),
-                        page -> page >= 0,
-                        page -> image.pages().nextData(page + 1))
-                .mapToObj(page -> folder(image.path(), page).index(image.page(page)));
+                image.pages().nextData(0),
+                page -> page >= 0,
+                page -> image.pages().nextData(page + 1));
     }
 
     private void sweep() throws IOException {

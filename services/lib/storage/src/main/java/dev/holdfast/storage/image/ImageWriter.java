@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Stores an image that differs from a stored one. Takes whole blocks in their order, under the store's lock. */
@@ -56,9 +57,47 @@ public final class ImageWriter implements Closeable {
     /** Costs no room if the base has the same bytes there. */
     public void put(int block, ByteBuffer bytes) throws IOException {
         store.taken(base.path(), block);
-        if (!before.holds(block, bytes) && !store.rotten().keepsOut(base.path(), block, bytes, before)) {
-            put(block, bytes.equals(ImageReader.ZEROS) ? Page.HOLE : version, bytes);
+        if (!before.holds(block, bytes) && goodCopyOfRot(block, bytes).isEmpty() && !isLost(block, bytes)) {
+            putAnew(block, bytes);
         }
+    }
+
+    /**
+     * Replaces a block that is damaged in the base by that of the live disk. If that has rotted too, the block stays damaged here and
+     * keeps its version, so that no increment carries the rot to a good copy.
+     *
+     * @param mayBeWritten false if it is known that nobody has written the block since the base
+     */
+    public void repair(int block, ByteBuffer live, boolean mayBeWritten) throws IOException {
+        Optional<ByteBuffer> good = goodCopyOfRot(block, live);
+        if (good.isPresent()) {
+            putAnew(block, good.get());
+        } else if (mayBeWritten && !isLost(block, live) || before.pageOf(block).matches(block, live)) {
+            store.taken(base.path(), block);
+            putAnew(block, live);
+        }
+    }
+
+    /** For a block whose checksum is lost. Only rot that was noted before is kept out. */
+    public void putUnchecked(int block, ByteBuffer live) throws IOException {
+        Optional<ByteBuffer> good = store.rotten().notedCopy(base.path(), block, live);
+        if (good.isPresent()) {
+            putAnew(block, good.get());
+        } else {
+            put(block, live);
+        }
+    }
+
+    private boolean isLost(int block, ByteBuffer live) throws IOException {
+        return store.rotten().isLost(base.path(), block, live, before);
+    }
+
+    private Optional<ByteBuffer> goodCopyOfRot(int block, ByteBuffer live) throws IOException {
+        return store.rotten().goodCopy(base.path(), block, live, before);
+    }
+
+    private void putAnew(int block, ByteBuffer bytes) throws IOException {
+        put(block, bytes.equals(ImageReader.ZEROS) ? Page.HOLE : version, bytes);
     }
 
     void put(int block, long itsVersion, ByteBuffer bytes) throws IOException {

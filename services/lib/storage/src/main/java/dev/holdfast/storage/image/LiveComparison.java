@@ -90,7 +90,11 @@ public final class LiveComparison implements Closeable {
             return Optional.empty();
         }
         Optional<ByteBuffer> good = index.isEmpty() ? Optional.empty() : folder.readDirect(index.get(), block);
-        store.rotten().add(place, live.flatMap(rotten -> good.map(bytes -> new Rot(rotten, bytes))));
+        if (live.isPresent() && good.isEmpty()) {
+            store.rotten().addLost(place, difference.version(), live.get());
+        } else {
+            store.rotten().add(place, live.flatMap(rotten -> good.map(bytes -> new Rot(rotten, bytes))));
+        }
         return Optional.of(describe(place));
     }
 
@@ -112,6 +116,12 @@ public final class LiveComparison implements Closeable {
             boolean wasTaken = rot.isPresent()
                     && index.isPresent()
                     && !index.get().matches(block, rot.get().good());
+            if (live.isPresent()
+                    && index.isPresent()
+                    && store.rotten().isLost(place, index.get().version(block), live.get())) {
+                damage = damage.or(() -> Optional.of(describe(place)));
+                continue;
+            }
             // Zeros that were taken are a trim rather than rot.
             if (rot.isEmpty()
                     || live.isEmpty()

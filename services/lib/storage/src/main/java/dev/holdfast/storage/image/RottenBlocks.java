@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * The blocks of live disks that are known to have rotted, each with what it holds and what it should hold. Nothing writes under a
- * running machine, so they stay rotten there. This keeps them out of snapshots and standby files.
+ * running machine, so they stay rotten there. This keeps them out of snapshots.
  */
 public final class RottenBlocks {
     /** Each takes 128 KiB. */
@@ -57,13 +58,51 @@ public final class RottenBlocks {
         return () -> keptOut = Set.of();
     }
 
-    /** Only while the base has the good block: once the machine has written there, it may mean these very bytes. */
-    boolean keepsOut(String disk, int block, ByteBuffer live, ImageReader base) throws IOException {
+    /**
+     * What a block that is kept out should hold. That is known only while the base has the good block's checksum: once the machine has
+     * written there, it may mean these very bytes. The base's own bytes may have rotted too.
+     */
+    Optional<ByteBuffer> goodCopy(String disk, int block, ByteBuffer live, ImageReader base) throws IOException {
+        Optional<ByteBuffer> good = notedCopy(disk, block, live);
+        return good.isPresent() && base.pageOf(block).matches(block, good.get()) ? good : Optional.empty();
+    }
+
+    /** What a block that is kept out held before it became these very bytes. */
+    Optional<ByteBuffer> notedCopy(String disk, int block, ByteBuffer live) throws IOException {
         Place place = new Place(disk, block);
         Optional<Rot> rot = keptOut.contains(place) ? read(place) : Optional.empty();
-        return rot.isPresent()
-                && rot.get().rotten().equals(live)
-                && base.holds(block, rot.get().good());
+        return rot.filter(noted -> noted.rotten().equals(live)).map(Rot::good);
+    }
+
+    /** Whether a block that is kept out is still rotten, although this node has no good copy of it. */
+    boolean isLost(String disk, int block, ByteBuffer live, ImageReader base) throws IOException {
+        Place place = new Place(disk, block);
+        return keptOut.contains(place) && isLost(place, base.pageOf(block).version(block), live);
+    }
+
+    boolean isLost(Place place, long version, ByteBuffer live) throws IOException {
+        try {
+            return Arrays.equals(Files.readAllBytes(file(place)), encode(version, live));
+        } catch (NoSuchFileException removed) {
+            return false;
+        }
+    }
+
+    /** Notes a block whose good copy in the store is damaged too. It is known by its version there, and by the checksum of the rot. */
+    void addLost(Place place, long version, ByteBuffer rotten) throws IOException {
+        add(place, encode(version, rotten));
+    }
+
+    private static byte[] encode(long version, ByteBuffer rotten) {
+        return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(version)
+                .putInt(Page.checksum(rotten))
+                .array();
+    }
+
+    /** Whether rot was found in that disk. It may then have more, which no scrub has reached. */
+    public boolean areIn(String disk) throws IOException {
+        return !of(disk).isEmpty();
     }
 
     /** The live volume is another one now. */
@@ -91,8 +130,12 @@ public final class RottenBlocks {
 
     /** @param rot empty if either content cannot be read */
     void add(Place place, Optional<Rot> rot) throws IOException {
+        add(place, rot.map(RottenBlocks::encode).orElse(new byte[0]));
+    }
+
+    private void add(Place place, byte[] content) throws IOException {
         if (Files.notExists(file(place)) && places().size() < MOST) {
-            Durable.replace(file(place), rot.map(RottenBlocks::encode).orElse(new byte[0]));
+            Durable.replace(file(place), content);
         }
     }
 

@@ -158,10 +158,8 @@ public final class Standby {
         Durable.sync(folder);
     }
 
-    /** Takes a file that is known to equal the image, except in these blocks and where it has rotted. */
-    public void adopt(Path file, BitSet written) throws IOException {
-        BitSet changed = store.rotten().of(image.path()).get(0, Blocks.count(image.size()));
-        changed.or(written);
+    /** Takes a file that is known to equal the image, except in these blocks. */
+    public void adopt(Path file, BitSet changed) throws IOException {
         clear();
         try (BlockFile disk = BlockFile.toWrite(file);
                 ImageReader reader = new ImageReader(store, image)) {

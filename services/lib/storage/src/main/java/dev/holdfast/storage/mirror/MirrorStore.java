@@ -73,6 +73,28 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         Durable.replace(applied, new byte[0]);
     }
 
+    /**
+     * If that mirror has completed the volume of the earlier promotion, it counts as replayed for the later one too. A second replay
+     * could overwrite what a person has mended, or fail on a log that has rotted since.
+     */
+    public boolean passOn(Mirror mirror, long earlier, long later) throws IOException {
+        Path log = log(mirror.epoch(), mirror.generation());
+        Path applied = log.resolve("applied-" + earlier);
+        if (Files.notExists(applied)) {
+            return false;
+        }
+        if (noted(REPLAYED) >= earlier) {
+            note(REPLAYED, later);
+        }
+        for (Path file : children(log)) {
+            if (file.getFileName().toString().startsWith("applied-") && !file.equals(applied)) {
+                Files.delete(file);
+            }
+        }
+        Durable.replace(log.resolve("applied-" + later), new byte[0]);
+        return true;
+    }
+
     /** The most room that a promotion needs to replay a log. */
     public long roomToReplay() {
         return LogRoom.toReplay(folder());

@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public final class WriteLog implements Closeable {
     private final Path folder;
     private final LogRoom room;
     private FileChannel segment;
+    private Path segmentFile;
     private long end;
     private long zeroed;
     private long synced;
@@ -78,6 +80,7 @@ public final class WriteLog implements Closeable {
             segment.close();
         }
         segment = FileChannel.open(next, StandardOpenOption.WRITE);
+        segmentFile = next;
         end = HEADER;
         zeroed = HEADER;
         synced = HEADER;
@@ -94,6 +97,13 @@ public final class WriteLog implements Closeable {
             VolumeWriter.write(segment, header(synced), 0);
             noted = synced;
             notedAt = System.nanoTime();
+        }
+    }
+
+    /** Fails if somebody has deleted the log. Its open file would go on taking writes that no promotion can find. */
+    public void requirePresent() throws IOException {
+        if (segment != null && !Files.exists(segmentFile)) {
+            throw new IOException("its write log " + segmentFile + " is gone");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FolderCheck;
+import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What the live volume of a guest that has run must hold: something, if its newest snapshot does, and each of the machine's
@@ -54,6 +57,50 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
                         live.folder().resolve(file) + fault(live, file) + but + (newest.isPresent() ? "holds it" : ""));
             }
         }
+    }
+
+    /** Whether the newest snapshot holds that file. */
+    public boolean includes(String file) throws IOException {
+        Optional<StoredSnapshot> newest = driver.newest(guest);
+        return newest.isPresent() && !heldBy(newest.get().id(), List.of(file)).isEmpty();
+    }
+
+    /** Whether the live volume has each file of the snapshot, no disk is shorter there, and all can be read at their beginning. */
+    boolean hasFilesOf(String snapshot) {
+        try {
+            require(List.of(), false);
+            requireSizes(snapshot, _ -> true);
+            return true;
+        } catch (IOException damaged) {
+            return false;
+        }
+    }
+
+    /** @throws Damage if one of these disks is shorter than in that snapshot */
+    public void requireNoShorter(String snapshot, List<String> disks) throws IOException {
+        requireSizes(snapshot, disks::contains);
+    }
+
+    private void requireSizes(String snapshot, Predicate<String> which) throws IOException {
+        FolderCheck live = new FolderCheck(driver.livePath(guest));
+        try (ReadableSnapshot read = driver.read(guest, snapshot)) {
+            for (Map.Entry<String, Long> file : SnapshotContent.leastSizes(read).entrySet()) {
+                if (which.test(file.getKey())) {
+                    live.requireReadable(file.getKey());
+                    if (Files.size(live.folder().resolve(file.getKey())) < file.getValue()) {
+                        throw new Damage(
+                                live.folder().resolve(file.getKey()) + " is shorter than in its newest snapshot");
+                    }
+                }
+            }
+        }
+    }
+
+    /** Those of the files that the snapshot holds. */
+    public List<String> heldBy(String snapshot, List<String> files) throws IOException {
+        return files.isEmpty()
+                ? files
+                : SnapshotContent.of(driver, guest, snapshot, files).files();
     }
 
     private static String fault(FolderCheck live, String file) throws IOException {

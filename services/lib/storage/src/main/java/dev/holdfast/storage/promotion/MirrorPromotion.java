@@ -34,7 +34,9 @@ public record MirrorPromotion(MirrorStore store, VolumeGate gate) {
 
     private Promotion.Outcome promote(Promotion.Command command, Mirror mirror, boolean isOfLastRun)
             throws IOException {
-        Promotion promotion = new Promotion(store.driver(), gate);
+        // No run came after the mirror's, so none has written to a volume that this very log has completed.
+        Promotion promotion = new Promotion(
+                store.driver(), gate, earlier -> isOfLastRun && store.passOn(mirror, earlier.epoch(), command.epoch()));
         // Otherwise the order is read again, and a machine may have written to the volume.
         boolean isFirst = !promotion.wasDone(command)
                 && store.driver()

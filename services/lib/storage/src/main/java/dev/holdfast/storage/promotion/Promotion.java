@@ -24,6 +24,7 @@ import java.util.Optional;
  *   <li>file the replica floor; from here no older owner can write
  *   <li>kill what is being received and see it dead
  *   <li>choose the newest complete snapshot
+ *   <li>keep a live that an earlier promotion made of it and on which nothing has run, as after a refused start; or else:
  *   <li>set an existing live aside
  *   <li>make live from the snapshot, which stays as the base for the way back
  *   <li>note that it is done: a rollback or restore may replace that volume, and the command may be read again after it
@@ -33,10 +34,22 @@ public final class Promotion {
 
     private final VolumeDriver driver;
     private final VolumeGate gate;
+    private final Reuse reuse;
+
+    /** Says whether a live volume that holds more than its snapshot is still what this promotion is to make. */
+    public interface Reuse {
+
+        boolean allows(LiveOrigin earlier) throws IOException;
+    }
 
     public Promotion(VolumeDriver driver, VolumeGate gate) {
+        this(driver, gate, _ -> false);
+    }
+
+    public Promotion(VolumeDriver driver, VolumeGate gate, Reuse reuse) {
         this.driver = driver;
         this.gate = gate;
+        this.reuse = reuse;
     }
 
     /**
@@ -119,12 +132,38 @@ public final class Promotion {
         if (used.isPresent()) {
             return new Outcome.Refused(used.get());
         }
+        LiveOrigin origin = new LiveOrigin(command.epoch(), command.incarnation(), snapshot.id());
+        if (isMadeAlready(command.guest(), origin)) {
+            driver.renewOrigin(command.guest(), origin);
+            noteDone(command);
+            return new Outcome.Promoted(command.epoch(), snapshot, Optional.empty());
+        }
+        dropIfUnchanged(command);
         // Before live is touched: if there is no room for the clone, nothing has changed.
         driver.prepare(command.guest(), snapshot.id());
         Optional<Aside> aside = setAside(command, snapshot);
-        driver.promote(command.guest(), new LiveOrigin(command.epoch(), command.incarnation(), snapshot.id()));
+        driver.promote(command.guest(), origin);
         noteDone(command);
         return new Outcome.Promoted(command.epoch(), snapshot, aside);
+    }
+
+    /** A start that is refused brings one promotion after the other. Each would leave a whole copy as a branch. */
+    private boolean isMadeAlready(String guest, LiveOrigin wanted) throws IOException {
+        Optional<LiveOrigin> earlier = driver.origin(guest)
+                .filter(made -> made.epoch() < wanted.epoch() && made.snapshot().equals(wanted.snapshot()));
+        return earlier.isPresent()
+                && new ExpectedContent(driver, guest).hasFilesOf(wanted.snapshot())
+                && (reuse.allows(earlier.get()) || driver.divergence(guest, wanted.snapshot()).same());
+    }
+
+    /** A move whose start is refused brings a newer snapshot for each try. The volume of the try before holds nothing of its own. */
+    private void dropIfUnchanged(Command command) throws IOException {
+        Optional<String> madeFrom = driver.origin(command.guest()).map(LiveOrigin::snapshot);
+        if (madeFrom.isPresent()
+                && driver.find(command.guest(), madeFrom.get()).isPresent()
+                && driver.divergence(command.guest(), madeFrom.get()).same()) {
+            driver.supersede(command.guest(), FoundBranch.replacedBy(command.epoch()), madeFrom.get());
+        }
     }
 
     /** Before the report, so before any guest can write to the volume. */

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.promotion;
 
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry;
@@ -8,8 +9,13 @@ import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What a snapshot holds, as far as it was asked.
@@ -29,6 +35,26 @@ record SnapshotContent(boolean isEmpty, List<String> files) {
             read.requireIntact();
             return content;
         }
+    }
+
+    /** The sizes of its images, and 1 for each other file with data. On ZFS, the sizes of the files at its top. */
+    static Map<String, Long> leastSizes(ReadableSnapshot snapshot) throws IOException {
+        Map<String, Long> sizes = new TreeMap<>();
+        snapshot.images().forEach(image -> sizes.put(image.name(), image.bytes()));
+        if (snapshot.layout() == ReadableSnapshot.Layout.FILES) {
+            for (Path file : FileTree.children(snapshot.folder())) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    sizes.put(file.getFileName().toString(), Files.size(file));
+                }
+            }
+        } else {
+            for (Entry entry : Stored.open(snapshot.folder()).manifest().entries()) {
+                if (entry instanceof Entry.RegularFile file && file.size() > 0) {
+                    sizes.put(Names.readable(file.path()), 1L);
+                }
+            }
+        }
+        return sizes;
     }
 
     private static SnapshotContent of(List<Entry> entries, List<String> named) {

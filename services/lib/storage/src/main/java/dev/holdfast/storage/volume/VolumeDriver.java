@@ -170,6 +170,9 @@ public interface VolumeDriver {
      */
     void promote(String guest, LiveOrigin origin) throws IOException;
 
+    /** The present live, which was made from the same snapshot, counts as made by this promotion from now on. Its data stays. */
+    void renewOrigin(String guest, LiveOrigin origin) throws IOException;
+
     /** Which promotion made the present live; empty if none did. */
     Optional<LiveOrigin> origin(String guest) throws IOException;
 

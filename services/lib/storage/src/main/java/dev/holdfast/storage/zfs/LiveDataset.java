@@ -127,6 +127,10 @@ final class LiveDataset {
     }
 
     /** The promotion that made live; and then live can be run on, whatever came between. */
+    void renewOrigin(LiveOrigin origin) throws IOException {
+        datasets.set(datasets.named(GuestDatasets.LIVE), GuestState.ORIGIN, encode(origin));
+    }
+
     Optional<LiveOrigin> origin() throws IOException {
         return origin(datasets.state());
     }

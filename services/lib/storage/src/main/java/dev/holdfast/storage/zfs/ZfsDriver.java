@@ -326,6 +326,14 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     @Override
+    public void renewOrigin(String guest, LiveOrigin origin) throws IOException {
+        withLive(guest, live -> {
+            live.renewOrigin(origin);
+            return null;
+        });
+    }
+
+    @Override
     public Optional<LiveOrigin> origin(String guest) throws IOException {
         return withLive(guest, LiveDataset::origin);
     }

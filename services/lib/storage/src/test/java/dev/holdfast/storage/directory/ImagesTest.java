@@ -224,7 +224,7 @@ class ImagesTest {
         damage(owner, index);
         assertThatThrownBy(() -> owner.stream(Optional.empty(), first.id())).hasMessageContaining("is damaged");
         String second = owner.snapshot(1, 2).id();
-        target.receiveWhole(owner.stream(Optional.of(first.id()), second));
+        target.receiveWhole(owner.stream(Optional.of(first.id()).filter(_ -> index), second));
 
         damage(target, index);
         assertThatThrownBy(() -> target.driver.standBy(Store.GUEST)).hasMessageContaining("is damaged");

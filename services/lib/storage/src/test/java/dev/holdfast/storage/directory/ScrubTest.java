@@ -1,6 +1,7 @@
 package dev.holdfast.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.volume.CopyCheck;
@@ -359,6 +360,36 @@ class ScrubTest {
         assertThat(damageOf(mirror, 2)).isNull();
     }
 
+    @Test
+    void aLostIndexTakesNoRotOfAnotherPageIntoTheNextSnapshot() throws IOException {
+        Path before = Files.copy(owner.live().resolve(DISK), folder.resolve("before"));
+        Scrubs.rot(owner.live().resolve(DISK), SIZE - BLOCK);
+        owner.driver.machineStopped(Store.GUEST, DISK, Map.of("1-1", new BitSet()));
+        for (Path file : FileTree.children(stored(owner).getParent())) {
+            if (!file.endsWith("data")) {
+                Scrubs.rot(file, 0);
+            }
+        }
+        assertThat(Scrubs.ask(owner).damage()).isNotNull();
+
+        Scrubs.transfer(owner, target, snapshot());
+
+        assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
+        assertThat(Files.mismatch(target.live().resolve(DISK), before)).isEqualTo(-1);
+    }
+
+    @Test
+    void aWriteLogThatWasDeletedIsNoticedByItsWriter() throws IOException {
+        try (WriteLog log = new MirrorStore(target.driver, Store.GUEST).begin(1, 5)) {
+            log.append(new Change().set(Change.Kind.CUT, 1));
+            log.requirePresent();
+
+            FileTree.delete(target.driver.mirrors());
+
+            assertThatThrownBy(log::requirePresent).hasMessageContaining("is gone");
+        }
+    }
+
     private String damageOf(Mirror mirror, int day) throws IOException {
         Scrubs.of(target).run(Scrubs.order(target, Scrubs.NOW.plus(Duration.ofDays(day)), Pace.NONE, mirror));
         return Scrubs.of(target).result("node", false).damage();
@@ -375,6 +406,8 @@ class ScrubTest {
 
         owner.driver.discardLive(Store.GUEST);
         assertThat(Scrubs.live(owner)).isEqualTo(CopyCheck.never("node", true));
+        assertThat(owner.guestFolder().resolve("standby/" + DISK + "/raw")).doesNotExist();
+        owner.driver.standBy(Store.GUEST);
         assertThat(Files.mismatch(owner.guestFolder().resolve("standby/" + DISK + "/raw"), standby()))
                 .isEqualTo(-1);
     }

@@ -77,6 +77,23 @@ public abstract class VolumeContract {
     }
 
     @Test
+    void promotionsWhoseStartsAreRefusedUseOneVolumeUntilSomebodyChangesIt() throws Exception {
+        Files.writeString(owner.live().resolve("chart"), "first");
+        target.receiveWhole(owner.stream(Optional.empty(), owner.snapshot(1, 1).id()));
+
+        for (int epoch = 2; epoch <= 4; epoch++) {
+            assertThat(target.promote(epoch)).isInstanceOf(Promotion.Outcome.Promoted.class);
+            assertThat(target.driver.origin(Store.GUEST).orElseThrow().epoch()).isEqualTo(epoch);
+        }
+        assertThat(target.driver.asides(Store.GUEST)).isEmpty();
+
+        Files.writeString(target.live().resolve("chart"), "mended");
+        target.promote(5);
+        assertThat(target.live().resolve("chart")).hasContent("first");
+        assertThat(target.driver.asides(Store.GUEST)).hasSize(1);
+    }
+
+    @Test
     void theVolumeThatALiveMigrationLeavesIsDiscardedAndIncrementsGoOn() throws Exception {
         Files.writeString(owner.live().resolve("chart"), "first");
         String first = owner.snapshot(1, 1).id();
