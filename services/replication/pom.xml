@@ -27,6 +27,10 @@
       <groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId><version>${project.version}</version>
       <type>test-jar</type><scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
