@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cli.Holdfast;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,8 +57,12 @@ class StoredSecureClusterIT {
             nodes.start("a");
             nodes.start("c");
             assertThat(Waiting.until(this::stopWaitingForB, PATIENCE)).isTrue();
-            assertThat(Waiting.until(() -> Files.exists(liveDisk("c")), PATIENCE))
-                    .as("c promotes its mirror")
+            // The disk is there before its write log is replayed, so only the start says that the promotion is
+            // complete.
+            Path monitor = MachineSockets.of(nodes.cluster().folder().node("c").run(), VM)
+                    .monitor();
+            assertThat(Waiting.until(() -> Files.exists(monitor), PATIENCE))
+                    .as("c starts the VM from its mirror")
                     .isTrue();
             assertThat(count(liveDisk("c"))).isGreaterThanOrEqualTo(written - 1);
             checkTheWholeCluster(nodes);

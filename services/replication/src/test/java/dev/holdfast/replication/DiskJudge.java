@@ -76,8 +76,14 @@ final class DiskJudge {
     private final Set<Long> fledRot = new HashSet<>();
     private final Set<Long> unusedEdits = new HashSet<>();
     private final Set<String> nodesWithoutBitmap = new HashSet<>();
+
+    /** The states that have the VM's last write. The later ones add a person's edits, which a dead host may keep as a branch. */
+    private final List<List<Long>> sinceLastWrite = new ArrayList<>();
+
+    /** By the rot that a snapshot was excused for taking, the block that it stands for. A mirror may still have that. */
+    private final Map<Long, Long> beforeRot = new HashMap<>();
+
     private List<Long> truth = Collections.nCopies(ModelDisk.BLOCKS, 0L);
-    private List<Long> lastWritten = truth;
     private List<Long> promoted = truth;
     private boolean isLossStated;
     private long lastTag;
@@ -94,8 +100,8 @@ final class DiskJudge {
 
     /** The tag with which the VM writes that block now. */
     long write(int block) {
+        sinceLastWrite.clear();
         change(block, ++lastTag);
-        lastWritten = truth;
         return lastTag;
     }
 
@@ -115,6 +121,7 @@ final class DiskJudge {
     private void change(int block, long tag) {
         truth = with(truth, block, tag);
         states.add(truth);
+        sinceLastWrite.addFirst(truth);
     }
 
     private static List<Long> with(List<Long> state, int block, long tag) {
@@ -187,9 +194,8 @@ final class DiskJudge {
             boolean isExcused = !hasChecksum || !hasBitmap(node) && !foundRot.contains(taken.get(block));
             if (taken.get(block) < 0 && isExcused) {
                 unusedEdits.remove(truth.get(block));
-                boolean wasWrittenByTheVm = truth.get(block).equals(lastWritten.get(block));
+                beforeRot.putIfAbsent(taken.get(block), truth.get(block));
                 change(block, taken.get(block));
-                lastWritten = wasWrittenByTheVm ? with(lastWritten, block, taken.get(block)) : lastWritten;
             }
         }
         tagsInStore(node).addAll(truth);
@@ -264,9 +270,10 @@ final class DiskJudge {
                 fled);
         Stream<List<Long>> allowed = isLossStated
                 ? Stream.concat(Stream.of(promoted, truth), states.stream())
-                : Stream.of(truth, lastWritten);
-        Optional<List<Long>> state =
-                allowed.filter(each -> agree(disk, each)).min(Comparator.comparing(each -> !each.equals(disk)));
+                : Stream.concat(Stream.of(truth), sinceLastWrite.stream());
+        Optional<List<Long>> state = allowed.filter(each -> agree(disk, each))
+                .min(Comparator.comparingInt(
+                        each -> each.equals(disk) ? 0 : !isOwnDisk && each.equals(promoted) ? 1 : 2));
         require(
                 state.isPresent(),
                 Rule.BOOTS_ARE_TRUE,
@@ -274,17 +281,27 @@ final class DiskJudge {
                 node.name(),
                 disk,
                 truth);
-        truth = state.orElseThrow();
-        lastWritten = truth;
+        List<Long> booted = state.orElseThrow();
+        truth = IntStream.range(0, disk.size())
+                .mapToObj(block -> (disk.get(block) < 0 ? booted : disk).get(block))
+                .toList();
+        states.add(truth);
+        sinceLastWrite.clear();
+        sinceLastWrite.add(truth);
         unusedEdits.removeAll(truth);
         isLossStated = false;
     }
 
-    private static boolean agree(List<Long> disk, List<Long> state) {
+    private boolean agree(List<Long> disk, List<Long> state) {
         return disk.size() == state.size()
                 && IntStream.range(0, disk.size())
                         .allMatch(
-                                block -> disk.get(block) < 0 || disk.get(block).equals(state.get(block)));
+                                block -> disk.get(block) < 0 || disk.get(block).equals(withoutRot(state.get(block))));
+    }
+
+    private long withoutRot(long tag) {
+        Long before = beforeRot.get(tag);
+        return before == null || before == tag ? tag : withoutRot(before);
     }
 
     /** Its branches go with it, as the command says. */

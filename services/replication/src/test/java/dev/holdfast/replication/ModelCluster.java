@@ -67,7 +67,7 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
     private final Consumer<String> story;
     private final Map<String, ModelNode> nodes = new TreeMap<>();
     private final Map<String, Integer> runsByNode = new HashMap<>();
-    private final Set<String> refusedSinceLastRun = new HashSet<>();
+    private final Set<String> promotedSinceLastRun = new HashSet<>();
     private final Deque<GuestEvent.GuestOrder> orders = new ArrayDeque<>();
     private @Nullable ModelRun run;
     private @Nullable Snapshot migrationBase;
@@ -268,6 +268,8 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
                 }
             }
             case GuestEvent.PromoteReplica promote -> {
+                // All promotions since the last run together may leave one volume, which a person may have mended.
+                runsByNode.merge(node.name(), promotedSinceLastRun.add(node.name()) ? 1 : 0, Integer::sum);
                 ReplicaReport report = node.orders.promote(promote);
                 if (report instanceof ReplicaReport.ReplicaPromoted done) {
                     judge.isPromoted(done.snapshot());
@@ -286,8 +288,6 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
 
     private void start(GuestEvent.StartGuest start, ModelNode node) throws IOException {
         if (refusingNodes.contains(node.name())) {
-            // All refusals since the last run together may leave one volume, which a person may have mended.
-            runsByNode.merge(node.name(), refusedSinceLastRun.add(node.name()) ? 1 : 0, Integer::sum);
             log.orders.startFailed(GUEST, true);
             return;
         }
@@ -318,8 +318,8 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
     private ModelRun begin(GuestEvent.StartGuest start, ModelNode node) throws IOException {
         node.sender.begins(start);
         nodeOfOwnDisk = node.name();
-        refusedSinceLastRun.clear();
-        runsByNode.merge(node.name(), 1, Integer::sum);
+        runsByNode.merge(node.name(), promotedSinceLastRun.contains(node.name()) ? 0 : 1, Integer::sum);
+        promotedSinceLastRun.clear();
         run = new ModelRun(start, node);
         return run;
     }

@@ -33,6 +33,7 @@ final class ModelRun {
 
     private @Nullable Link link;
     private long generation;
+    private long lastCut;
 
     ModelRun(StartGuest start, ModelNode node) {
         this.start = start;
@@ -60,7 +61,11 @@ final class ModelRun {
     /** Empty if it was dropped. */
     Optional<Snapshot> snapshot(Duration now) throws IOException {
         long sequence = node.driver.nextSequence(GUEST, start.epoch());
-        send(new Change().set(Change.Kind.CUT, sequence));
+        // As the product's link does: a snapshot that was dropped leaves its cut to the next one.
+        if (sequence > lastCut) {
+            send(new Change().set(Change.Kind.CUT, sequence));
+            lastCut = sequence;
+        }
         SnapshotRequest request = new SnapshotRequest(
                 GUEST,
                 start.epoch(),
@@ -90,6 +95,7 @@ final class ModelRun {
 
     void beginMirror(ModelNode target) throws IOException {
         link = new Link(target, target.mirrors.begin(start.epoch(), ++generation));
+        lastCut = 0;
         report(Mirror.Stage.SYNCING, target.name(), null, null);
     }
 

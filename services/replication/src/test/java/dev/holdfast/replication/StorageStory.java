@@ -405,7 +405,8 @@ final class StorageStory {
             }
             check();
         }
-        boolean isDamageReported = guest().replication().checks().stream().anyMatch(check -> check.damage() != null);
+        boolean isDamageReported = guest().replication().checks().stream().anyMatch(check -> check.damage() != null)
+                || guest().isDamagedOn(owner().name());
         require(
                 isProtected || isDamageReported,
                 Rule.IT_RECOVERS,
