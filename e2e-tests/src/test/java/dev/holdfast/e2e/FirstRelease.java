@@ -46,6 +46,19 @@ final class FirstRelease {
         return new FirstRelease(Path.of(last.substring(last.indexOf('/'))));
     }
 
+    /** A copy in that new folder, which {@link #replaceLibraries} may change. */
+    FirstRelease copyTo(Path folder) throws IOException, InterruptedException {
+        Command.run(ExitCode.OK, ROOT, List.of("cp", "-a", home.toString(), folder.toString()));
+        return new FirstRelease(folder);
+    }
+
+    /** Puts this release's libraries in the place of its own, as a package does under running nodes. */
+    void replaceLibraries() throws IOException, InterruptedException {
+        String libraries = home.resolve("services/cli/target/lib").toString();
+        Command.run(ExitCode.OK, ROOT, List.of("rm", "-r", libraries));
+        Command.run(ExitCode.OK, ROOT, List.of("cp", "-a", Distribution.LIBRARIES.toString(), libraries));
+    }
+
     /** Its command line; returns all that it wrote. */
     String holdfast(int expected, Path data, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("env", "HOLDFAST_NO_BUILD=1", "./holdfast"));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A running cluster of the last release goes over to this one node by node, under a mirrored machine that takes rows. */
 @Order(101)
@@ -39,7 +40,7 @@ class FirstReleaseUpgradeIT {
     /** The machine gets a mirror on this release, and then migrates to it. MirrorIT goes on with the nodes. */
     @Test
     void theLastReleaseIsUpgradedUnderLoadAndNobodyIsFencedAndNoRowIsLost() throws Exception {
-        upgrade(() -> {
+        upgrade(FirstRelease.last(), () -> {
             restartEachNode();
             finish();
         });
@@ -48,9 +49,11 @@ class FirstReleaseUpgradeIT {
     /** The guards keep the last release's code, so no other class gets these nodes. */
     @Test
     @Tag("release")
-    void aReloadOfEachNodeUpgradesItWhileTheMachineRunsOn() throws Exception {
+    void aReloadOfEachNodeUpgradesItWhileTheMachineRunsOn(@TempDir Path installed) throws Exception {
+        FirstRelease old = FirstRelease.last().copyTo(installed.resolve("holdfast"));
         try {
-            upgrade(() -> {
+            upgrade(old, () -> {
+                old.replaceLibraries();
                 long epoch = cluster.epoch();
                 for (String node : cluster.machines().config().nodes()) {
                     awaitMirror();
@@ -65,10 +68,14 @@ class FirstReleaseUpgradeIT {
         }
     }
 
-    private void upgrade(Runnable steps) throws Exception {
+    private interface Steps {
+
+        void run() throws Exception;
+    }
+
+    private void upgrade(FirstRelease old, Steps steps) throws Exception {
         DemoGuest machine = DemoGuest.ofKind("vm").orElseThrow().synchronous().named("upgraded");
         Assumptions.assumeTrue(machine.missing().isEmpty(), () -> machine.missing().orElse("") + "; infra/ci/prepare installs it");
-        FirstRelease old = FirstRelease.last();
         Path data = Files.createDirectories(Path.of("target", "e2e", "last-" + System.nanoTime()).toAbsolutePath()).resolve("data");
         SharedMachines.end();
         old.holdfast(ExitCode.OK, data, "up", "--profile", "fast");
