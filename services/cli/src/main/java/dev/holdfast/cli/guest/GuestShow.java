@@ -41,7 +41,7 @@ final class GuestShow extends Verb {
     public Integer call() {
         try (ClusterAccess access = access()) {
             GuestState known = KnownGuest.named(access, guest);
-            GuestSpec spec = known.spec().with(GuestSpec::requestedState, known.requested());
+            GuestSpec spec = known.specInForce();
             GuestSpec shown = withPasswords ? spec : MaskedSpec.of(spec);
             if (!shown.equals(spec)) {
                 screen().progress("note: passwords are masked; --with-passwords shows them");
