@@ -212,7 +212,8 @@ final class GuestWorker implements AutoCloseable {
     }
 
     private Optional<Problem> check(StartGuest order) throws IOException {
-        return node.volumes().check(order.spec(), isCopied());
+        // A restore or a rollback is meant to differ from the replicas.
+        return node.volumes().check(order.spec(), isCopied() && order.replacement() == null);
     }
 
     private boolean isCopied() {

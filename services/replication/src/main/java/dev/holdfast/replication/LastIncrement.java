@@ -88,8 +88,11 @@ final class LastIncrement {
             MachineSpec machine = known.spec().machine();
             new ExpectedContent(driver, order.storageName())
                     .require(MachineFiles.of(machine).all(), !known.replicas().isEmpty());
+            if (machine != null && !known.replicas().isEmpty()) {
+                new ExpectedContent(driver, order.storageName()).requireNoShorter(machine);
+            }
             if (known.isAtRest()) {
-                requireNoWorseThanItsCopies(order.storageName(), known);
+                requireNoOlderThanItsCopies(order.storageName(), known);
             }
             switch (take(order, machine != null, isOvertaken)) {
                 case SnapshotOutcome.Dropped dropped -> notTaken(order, dropped.detail());
@@ -108,15 +111,12 @@ final class LastIncrement {
     }
 
     /** No start has looked at the volume of a stopped guest, and its snapshot would outrank the replicas. */
-    private void requireNoWorseThanItsCopies(String volume, GuestState known) throws IOException {
+    private void requireNoOlderThanItsCopies(String volume, GuestState known) throws IOException {
         Optional<Snapshot> newest = driver.newest(volume).map(StoredSnapshot::snapshot);
         for (Snapshot replica : known.replicas().values()) {
             if (replica.owner().equals(owner.node()) && newest.filter(own -> own.isAtLeast(replica)).isEmpty()) {
                 throw new IOException("it is older than a replica");
             }
-        }
-        if (known.spec().machine() != null && newest.isPresent()) {
-            new ExpectedContent(driver, volume).requireNoShorter(newest.get().id(), MachineFiles.of(known.spec().machine()).disks());
         }
     }
 

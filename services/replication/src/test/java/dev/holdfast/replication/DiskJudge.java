@@ -6,10 +6,13 @@ import dev.holdfast.storage.image.ImageStore;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.manifest.WrongContent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,20 +20,26 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows every true block of the model's disk, by its {@link ModelDisk tag}, and judges copies and boots by that.
  *
- * <p>It excuses rot in three cases, in which the product has nothing to tell it by:
+ * <p>It excuses rot in four cases, in which the product has nothing to tell it by:
  *
  * <ul>
  *   <li>A snapshot takes rot in a block that was written since the snapshot before it, and so has no checksum yet.
  *   <li>A snapshot takes rot that no scrub has found, and no dirty bitmap reaches back to the snapshot before it, as after a crash.
+ *   <li>A snapshot takes rot in a block whose checksum has rotted too.
  *   <li>A VM boots from a standby file that has rotted since its last scrub.
  * </ul>
  */
@@ -55,6 +64,10 @@ final class DiskJudge {
         COPIES_ARE_TRUE,
         /** A VM boots from a state that its disk really had: the newest one, unless a loss was stated. */
         BOOTS_ARE_TRUE,
+        /** The writes that a failover loses span no more time than it states. */
+        LOSS_IS_AS_STATED,
+        /** A disk that was added is whole at each boot, also after it was taken out, unless a loss was stated. */
+        SECOND_DISK_IS_KEPT,
         /** Nothing of a disk in which rot was found is booted after the VM has left that disk. */
         FLED_DISK_IS_NOT_BOOTED,
         /** A scrub heals a standby file, or says that it is damaged. */
@@ -76,6 +89,7 @@ final class DiskJudge {
     private final Set<Long> fledRot = new HashSet<>();
     private final Set<Long> unusedEdits = new HashSet<>();
     private final Set<String> nodesWithoutBitmap = new HashSet<>();
+    private final Set<String> nodesWithoutChecksums = new HashSet<>();
 
     /** The states that have the VM's last write. The later ones add a person's edits, which a dead host may keep as a branch. */
     private final List<List<Long>> sinceLastWrite = new ArrayList<>();
@@ -83,12 +97,22 @@ final class DiskJudge {
     /** By the rot that a snapshot was excused for taking, the block that it stands for. A mirror may still have that. */
     private final Map<Long, Long> beforeRot = new HashMap<>();
 
+    private final NavigableMap<Long, Duration> writeTimes = new TreeMap<>();
+    private final Supplier<Duration> clock;
+
+    /** Null unless a promotion has stated its loss since the last boot. */
+    private @Nullable Duration statedLoss;
+
+    /** 0 while there is no second disk. */
+    private long secondTag;
+
     private List<Long> truth = Collections.nCopies(ModelDisk.BLOCKS, 0L);
     private List<Long> promoted = truth;
     private boolean isLossStated;
     private long lastTag;
 
-    DiskJudge() {
+    DiskJudge(Supplier<Duration> clock) {
+        this.clock = clock;
         states.add(truth);
     }
 
@@ -102,7 +126,13 @@ final class DiskJudge {
     long write(int block) {
         sinceLastWrite.clear();
         change(block, ++lastTag);
+        writeTimes.put(lastTag, clock.get());
         return lastTag;
+    }
+
+    long writeSecondDisk() {
+        secondTag = ++lastTag;
+        return secondTag;
     }
 
     /** The tag with which a person writes that block now, while the VM is off. It replaces what was there. */
@@ -139,6 +169,26 @@ final class DiskJudge {
         isLossStated = true;
     }
 
+    /** @param loss null if the log does not know it */
+    void lossIsAtMost(@Nullable Duration loss) {
+        if (loss != null && (statedLoss == null || loss.compareTo(statedLoss) > 0)) {
+            statedLoss = loss;
+        }
+    }
+
+    /** The VM has to boot from just that state. */
+    void isRolledBack(String snapshot) {
+        truth = Objects.requireNonNull(snapshots.get(snapshot));
+        promoted = truth;
+        sinceLastWrite.clear();
+        writeTimes.clear();
+        secondTag = 0;
+    }
+
+    void checksumsAreLost(ModelNode node) {
+        nodesWithoutChecksums.add(node.name());
+    }
+
     void bitmapIsLost(ModelNode node) {
         nodesWithoutBitmap.add(node.name());
     }
@@ -147,8 +197,8 @@ final class DiskJudge {
         nodesWithoutBitmap.remove(node.name());
     }
 
-    boolean hasBitmap(ModelNode node) {
-        return !nodesWithoutBitmap.contains(node.name());
+    boolean canTellRot(ModelNode node) {
+        return !nodesWithoutBitmap.contains(node.name()) && !nodesWithoutChecksums.contains(node.name());
     }
 
     /** A scrub has read the whole live disk, and could tell rot from writes. */
@@ -188,16 +238,20 @@ final class DiskJudge {
 
     /** The node has just taken that snapshot of its live disk. */
     void taken(ModelNode node, Snapshot snapshot) throws IOException {
-        List<Long> taken = read(node, node.layout.snapshots().resolve(snapshot.id()), truth);
+        Optional<List<Long>> found = read(node, node.layout.snapshots().resolve(snapshot.id()), truth);
+        List<Long> taken = found.orElse(truth);
         for (int block = 0; block < ModelDisk.BLOCKS; block++) {
             boolean hasChecksum = truth.get(block) == 0 || tagsInStore(node).contains(truth.get(block));
-            boolean isExcused = !hasChecksum || !hasBitmap(node) && !foundRot.contains(taken.get(block));
+            boolean isExcused = !hasChecksum
+                    || nodesWithoutChecksums.contains(node.name())
+                    || !canTellRot(node) && !foundRot.contains(taken.get(block));
             if (taken.get(block) < 0 && isExcused) {
                 unusedEdits.remove(truth.get(block));
                 beforeRot.putIfAbsent(taken.get(block), truth.get(block));
                 change(block, taken.get(block));
             }
         }
+        found.ifPresent(_ -> nodesWithoutChecksums.remove(node.name()));
         tagsInStore(node).addAll(truth);
         snapshots.put(snapshot.id(), truth);
     }
@@ -216,7 +270,7 @@ final class DiskJudge {
                 .toList()) {
             List<Long> expected = snapshots.get(copy.getFileName().toString());
             if (expected != null) {
-                List<Long> found = read(node, copy, expected);
+                List<Long> found = read(node, copy, expected).orElse(expected);
                 require(
                         found.equals(expected),
                         Rule.COPIES_ARE_TRUE,
@@ -232,8 +286,9 @@ final class DiskJudge {
      * The tags of a snapshot, where its checksums pass. It reads with a store of its own, so that the node learns nothing from the judge.
      *
      * @param expected stands in for damaged blocks
+     * @return empty if its index is damaged
      */
-    private static List<Long> read(ModelNode node, Path copy, List<Long> expected) throws IOException {
+    private static Optional<List<Long>> read(ModelNode node, Path copy, List<Long> expected) throws IOException {
         List<ByteBuffer> candidates = new ArrayList<>(ModelDisk.blocks(node.storeFile()));
         candidates.add(ByteBuffer.wrap(Blocks.ZEROS));
         List<Long> tags = new ArrayList<>(expected);
@@ -247,8 +302,10 @@ final class DiskJudge {
                     }
                 }
             }
+        } catch (WrongContent | NoSuchFileException damagedIndex) {
+            return Optional.empty();
         }
-        return tags;
+        return Optional.of(tags);
     }
 
     static Stream<Path> folders(Path parent) throws IOException {
@@ -282,6 +339,8 @@ final class DiskJudge {
                 disk,
                 truth);
         List<Long> booted = state.orElseThrow();
+        checkLoss(booted);
+        checkSecondDisk(node);
         truth = IntStream.range(0, disk.size())
                 .mapToObj(block -> (disk.get(block) < 0 ? booted : disk).get(block))
                 .toList();
@@ -290,6 +349,32 @@ final class DiskJudge {
         sinceLastWrite.add(truth);
         unusedEdits.removeAll(truth);
         isLossStated = false;
+    }
+
+    private void checkLoss(List<Long> booted) {
+        long newest = booted.stream().mapToLong(this::withoutRot).max().orElse(0);
+        NavigableMap<Long, Duration> lost = writeTimes.tailMap(newest, false);
+        if (statedLoss != null && !lost.isEmpty()) {
+            Duration span = lost.lastEntry().getValue().minus(lost.firstEntry().getValue());
+            require(
+                    span.compareTo(statedLoss) <= 0,
+                    Rule.LOSS_IS_AS_STATED,
+                    "the writes of %s are lost, not of %s",
+                    span,
+                    statedLoss);
+        }
+        writeTimes.clear();
+        statedLoss = null;
+    }
+
+    private void checkSecondDisk(ModelNode node) throws IOException {
+        boolean isWhole = ModelDisk.tags(node.secondDisk()).contains(secondTag);
+        require(
+                secondTag == 0 || isWhole || isLossStated,
+                Rule.SECOND_DISK_IS_KEPT,
+                "it boots on %s without it",
+                node.name());
+        secondTag = isWhole ? secondTag : 0;
     }
 
     private boolean agree(List<Long> disk, List<Long> state) {

@@ -24,12 +24,11 @@ import dev.holdfast.host.file.Damage;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.storage.mirror.VolumeWriter;
-import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.volume.LiveOrigin;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +58,7 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
     private static final int MOST_ORDERS = 40;
 
     final Cluster log = Cluster.ofThree();
-    final DiskJudge judge = new DiskJudge();
+    final DiskJudge judge = new DiskJudge(log::world);
     final Set<String> refusingNodes = new HashSet<>();
 
     private final Path folder;
@@ -169,7 +168,9 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
     /** QEMU tells what it has written only if it ends in order. */
     void endRun(ModelRun ending, boolean isOrderly) throws IOException {
         if (isOrderly) {
-            ending.node.driver.machineStopped(GUEST, ModelDisk.NAME, ending.vm.bitmaps());
+            for (String disk : ending.vm.files()) {
+                ending.node.driver.machineStopped(GUEST, disk, ending.vm.bitmaps(disk));
+            }
         } else {
             judge.bitmapIsLost(ending.node);
         }
@@ -250,6 +251,9 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
             if (losesData) {
                 judge.lossIsStated();
             }
+            if (event instanceof GuestEvent.PromotionCompleted done) {
+                judge.lossIsAtMost(done.dataLoss());
+            }
         }
         log.mark();
         orders.addAll(log.orders.open());
@@ -281,7 +285,7 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
             case GuestEvent.SetAside aside -> node.report(node.orders.setAside(aside));
             case GuestEvent.ReplicateFinal last ->
                 node.lastIncrement.carryOut(last, null, log.db(), () -> false, () -> false);
-            case GuestEvent.ReplicateNow _ -> replicate();
+            case GuestEvent.ReplicateNow now -> replicate(now.command());
             default -> throw new AssertionError("the model does not carry out " + order);
         }
     }
@@ -293,14 +297,14 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
         }
         if (start.newVolume()) {
             node.driver.create(GUEST);
-            try (RandomAccessFile disk = new RandomAccessFile(node.liveDisk().toFile(), "rw")) {
-                disk.setLength(ModelDisk.BYTES);
-            }
+            ModelDisk.resize(node.liveDisk(), ModelDisk.FIRST_BYTES);
             judge.bitmapIsLost(node);
         }
+        if (start.replacement() != null && !rollBack(start, node)) {
+            return;
+        }
         try {
-            new ExpectedContent(node.driver, GUEST)
-                    .require(List.of(ModelDisk.NAME), !log.db().replicas().isEmpty());
+            node.checkVolume(start.spec().machine(), !log.db().replicas().isEmpty() && start.replacement() == null);
         } catch (Damage damage) {
             String reason = GuestReport.StartFailed.DAMAGED_VOLUME + damage.getMessage();
             log.report(new GuestReport.StartFailed(
@@ -315,12 +319,30 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
         started.endMirror(Mirror.Stage.OFF);
     }
 
+    private boolean rollBack(GuestEvent.StartGuest start, ModelNode node) {
+        try {
+            node.rollBack(start);
+        } catch (IOException failed) {
+            story.accept("  not rolled back: " + failed.getMessage());
+            log.orders.startFailed(GUEST, true);
+            log.ask(new OperatorCommand.RollBack(GUEST, null));
+            return false;
+        }
+        judge.isRolledBack(start.replacement().snapshot());
+        judge.bitmapIsKept(node);
+        runsByNode.merge(node.name(), 1, Integer::sum);
+        return true;
+    }
+
     private ModelRun begin(GuestEvent.StartGuest start, ModelNode node) throws IOException {
         node.sender.begins(start);
         nodeOfOwnDisk = node.name();
         runsByNode.merge(node.name(), promotedSinceLastRun.contains(node.name()) ? 0 : 1, Integer::sum);
         promotedSinceLastRun.clear();
         run = new ModelRun(start, node);
+        if (start.spec().machine().disks().size() > 1 && Files.exists(node.secondDisk())) {
+            run.vm.attach(ModelDisk.SECOND);
+        }
         return run;
     }
 
@@ -338,9 +360,14 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
 
     /** Takes a snapshot of the running VM and sends it to each node that is up. Returns it by the nodes at which it has arrived. */
     Map<String, Snapshot> replicate() throws IOException {
+        return replicate(null);
+    }
+
+    private Map<String, Snapshot> replicate(@Nullable String command) throws IOException {
         ModelRun source = run;
         Map<String, Snapshot> arrived = new TreeMap<>();
-        Optional<Snapshot> taken = source == null ? Optional.empty() : source.snapshot(clock(source.node.name()));
+        Optional<Snapshot> taken =
+                source == null ? Optional.empty() : source.snapshot(clock(source.node.name()), command);
         if (source != null && taken.isPresent()) {
             judge.taken(source.node, taken.get());
             judge.bitmapIsKept(source.node);
@@ -437,10 +464,14 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
         judge.bitmapIsKept(target);
         source.closeLink();
         source.node.mirrors.noteMigration(start.epoch());
-        source.node.mirrors.noteWritten(base, Map.of(ModelDisk.NAME, new BitSet()));
+        for (String disk : source.vm.files()) {
+            source.node.mirrors.noteWritten(base, Map.of(disk, new BitSet()));
+        }
         target.driver.machineStarts(GUEST);
         ModelRun arrived = begin(start, target);
-        target.driver.machineArrived(GUEST, ModelDisk.NAME, arrived.vm.mark(ModelDisk.NAME), base.id(), new BitSet());
+        for (String disk : arrived.vm.files()) {
+            target.driver.machineArrived(GUEST, disk, arrived.vm.mark(disk), base.id(), new BitSet());
+        }
         arrived.beginMirror(source.node);
         readLog();
         log.orders.stopped(source.runner(), GUEST, true);

@@ -22,6 +22,12 @@ final class ModelDisk {
     static final int BLOCKS = 6;
     static final int BYTES = BLOCKS * Blocks.BLOCK;
 
+    /** The disk lacks its last block until it grows. */
+    static final int FIRST_BYTES = BYTES - Blocks.BLOCK;
+
+    /** A disk that may be added later. It has one block, which is written once. */
+    static final String SECOND = "data.raw";
+
     /** Of bytes that neither a write nor rot has made. */
     private static final long GARBAGE = Long.MIN_VALUE;
 
@@ -60,9 +66,24 @@ final class ModelDisk {
         }
     }
 
-    /** Empty if there is no such file. */
+    static void resize(Path file, long bytes) throws IOException {
+        try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
+            disk.setLength(bytes);
+        }
+    }
+
+    static boolean has(Path file, int block) {
+        return file.toFile().length() > (long) block * Blocks.BLOCK;
+    }
+
+    /** Empty if there is no such file. What lies behind its end counts as holes. */
     static List<Long> tags(Path file) throws IOException {
-        return blocks(file).stream().map(ModelDisk::tagOf).toList();
+        List<Long> tags =
+                new ArrayList<>(blocks(file).stream().map(ModelDisk::tagOf).toList());
+        while (!tags.isEmpty() && tags.size() < BLOCKS) {
+            tags.add(0L);
+        }
+        return tags;
     }
 
     static List<ByteBuffer> blocks(Path file) throws IOException {

@@ -1,9 +1,13 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.guard.client.Answer;
+import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.transfer.InFlightReceives;
 import dev.holdfast.replication.transfer.ReceiveEvent;
 import dev.holdfast.replication.transfer.ReplicaServer;
@@ -11,7 +15,10 @@ import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.mirror.MirrorStore;
+import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.ReplicaFloors;
+import dev.holdfast.storage.promotion.Rollback;
+import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
@@ -124,6 +131,10 @@ final class ModelNode implements AutoCloseable {
         return layout.images().resolve(ModelDisk.NAME).resolve("0/data");
     }
 
+    Path secondDisk() {
+        return layout.live().resolve(ModelDisk.SECOND);
+    }
+
     Path standbyDisk() {
         return layout.standby().resolve(ModelDisk.NAME).resolve("raw");
     }
@@ -198,6 +209,21 @@ final class ModelNode implements AutoCloseable {
             }
             retention.onTarget(GUEST, GUEST);
         }
+    }
+
+    /** As a node does before each start. */
+    void checkVolume(MachineSpec machine, boolean isCopied) throws IOException {
+        ExpectedContent expected = new ExpectedContent(driver, GUEST);
+        expected.require(MachineFiles.of(machine).disks(), isCopied);
+        if (isCopied) {
+            expected.requireNoShorter(machine);
+        }
+    }
+
+    void rollBack(StartGuest start) throws IOException {
+        VolumeReplacement order = start.replacement();
+        new Rollback(driver, GUEST, MachineFiles.of(start.spec().machine()).disks())
+                .to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
     }
 
     void retainOwnSnapshots() {

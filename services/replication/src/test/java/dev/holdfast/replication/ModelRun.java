@@ -38,7 +38,7 @@ final class ModelRun {
     ModelRun(StartGuest start, ModelNode node) {
         this.start = start;
         this.node = node;
-        this.vm = new ModelVm(node.liveDisk());
+        this.vm = new ModelVm(node.layout.live());
     }
 
     Runner runner() {
@@ -46,7 +46,7 @@ final class ModelRun {
     }
 
     void write(int block, long tag) throws IOException {
-        vm.write(block, tag);
+        vm.write(ModelDisk.NAME, block, tag);
         DataInputStream bytes = new DataInputStream(new ByteArrayInputStream(ModelDisk.block(tag)));
         send(new Change().set(Change.Kind.WRITE, ModelDisk.NAME, (long) block * Blocks.BLOCK, Blocks.BLOCK, bytes));
     }
@@ -59,7 +59,7 @@ final class ModelRun {
     }
 
     /** Empty if it was dropped. */
-    Optional<Snapshot> snapshot(Duration now) throws IOException {
+    Optional<Snapshot> snapshot(Duration now, @Nullable String command) throws IOException {
         long sequence = node.driver.nextSequence(GUEST, start.epoch());
         // As the product's link does: a snapshot that was dropped leaves its cut to the next one.
         if (sequence > lastCut) {
@@ -76,11 +76,15 @@ final class ModelRun {
                 _ -> () -> true,
                 Duration.ofHours(1),
                 vm);
-        if (!(node.driver.snapshot(request) instanceof SnapshotOutcome.Taken taken)) {
+        SnapshotOutcome outcome = node.driver.snapshot(request);
+        if (outcome instanceof SnapshotOutcome.Dropped dropped) {
+            node.report(new ReplicaReport.SnapshotDropped(
+                    GUEST, node.name(), start.incarnation(), start.epoch(), 0, dropped.detail(), null, command));
             return Optional.empty();
         }
-        Snapshot snapshot = taken.snapshot().snapshot();
-        node.report(new ReplicaReport.SnapshotTaken(GUEST, node.name(), start.incarnation(), snapshot, 0, false));
+        Snapshot snapshot = ((SnapshotOutcome.Taken) outcome).snapshot().snapshot();
+        node.report(new ReplicaReport.SnapshotTaken(
+                GUEST, node.name(), start.incarnation(), snapshot, 0, false, 0, null, null, command));
         node.retainOwnSnapshots();
         return Optional.of(snapshot);
     }

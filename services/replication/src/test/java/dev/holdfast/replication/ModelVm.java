@@ -16,90 +16,110 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Plays QEMU for one run: it writes to its disk, keeps dirty bitmaps, and copies blocks into a qcow2 file as a backup job does. */
+/** Plays QEMU for one run: it writes to its disks, keeps dirty bitmaps, and copies blocks into a qcow2 file as a backup job does. */
 @NullMarked
 final class ModelVm implements TrackedDisks {
 
     /** Where the file's header says that its first table is. The product leaves the clusters after it free. */
     private static final int FIRST_TABLE_FIELD = 40;
 
-    private final Path disk;
-    private final Map<String, BitSet> bitmaps = new HashMap<>();
+    /** The blocks of the first disk in which a sector cannot be read. */
+    final BitSet unreadable = new BitSet();
 
-    ModelVm(Path disk) {
-        this.disk = disk;
+    private final Path live;
+
+    /** By disk, and then by mark. */
+    private final Map<String, Map<String, BitSet>> bitmaps = new TreeMap<>();
+
+    ModelVm(Path live) {
+        this.live = live;
+        attach(ModelDisk.NAME);
     }
 
-    void write(int block, long tag) throws IOException {
-        ModelDisk.write(disk, block, tag);
-        bitmaps.values().forEach(bitmap -> bitmap.set(block));
+    void attach(String file) {
+        bitmaps.putIfAbsent(file, new HashMap<>());
     }
 
-    Map<String, BitSet> bitmaps() {
-        return bitmaps;
+    void write(String file, int block, long tag) throws IOException {
+        ModelDisk.write(live.resolve(file), block, tag);
+        bitmaps(file).values().forEach(bitmap -> bitmap.set(block));
+    }
+
+    Map<String, BitSet> bitmaps(String file) {
+        return Objects.requireNonNull(bitmaps.get(file));
     }
 
     @Override
     public List<String> files() {
-        return List.of(ModelDisk.NAME);
+        return List.copyOf(bitmaps.keySet());
     }
 
     @Override
     public Set<String> marks(String file) {
-        return Set.copyOf(bitmaps.keySet());
+        return Set.copyOf(bitmaps(file).keySet());
     }
 
     @Override
     public String mark(String file) {
         String mark = UUID.randomUUID().toString();
-        bitmaps.clear();
-        bitmaps.put(mark, new BitSet());
+        bitmaps(file).clear();
+        bitmaps(file).put(mark, new BitSet());
         return mark;
     }
 
     @Override
     public Optional<Copying> open(@Nullable Snapshot base, Map<String, String> since) {
-        bitmaps.keySet().retainAll(since.values());
-        return Optional.of(new Backup(bitmaps.get(since.get(ModelDisk.NAME))));
+        Map<String, BitSet> written = new HashMap<>();
+        since.forEach((file, mark) -> {
+            bitmaps(file).keySet().retainAll(Set.of(mark));
+            bitmaps(file).values().forEach(bitmap -> written.put(file, bitmap));
+        });
+        return Optional.of(new Backup(written));
     }
 
-    /** One backup job, of the blocks in a bitmap. */
+    /** One backup job for each disk, of the blocks in its bitmap. */
     private final class Backup implements Copying {
 
-        private final @Nullable BitSet written;
-        private @Nullable Path image;
+        private final Map<String, BitSet> written;
+        private final Map<String, Path> images = new HashMap<>();
 
-        Backup(@Nullable BitSet written) {
+        Backup(Map<String, BitSet> written) {
             this.written = written;
         }
 
         @Override
         public OptionalLong written(String file) {
-            return written == null
-                    ? OptionalLong.empty()
-                    : OptionalLong.of((long) written.cardinality() * Blocks.BLOCK);
+            BitSet blocks = written.get(file);
+            return blocks == null ? OptionalLong.empty() : OptionalLong.of((long) blocks.cardinality() * Blocks.BLOCK);
         }
 
         @Override
         public void prepare(String file, Path target, boolean whole) {
-            image = target;
+            images.put(file, target);
         }
 
         @Override
         public void begin(long epoch, long sequence) throws IOException {
-            bitmaps.put(TrackedDisks.markOf(epoch, sequence), new BitSet());
-            byte[] content = Files.readAllBytes(disk);
-            try (RandomAccessFile qcow2 =
-                    new RandomAccessFile(Objects.requireNonNull(image).toFile(), "rw")) {
+            for (Map.Entry<String, Path> image : images.entrySet()) {
+                bitmaps(image.getKey()).put(TrackedDisks.markOf(epoch, sequence), new BitSet());
+                copy(image.getKey(), image.getValue());
+            }
+        }
+
+        private void copy(String file, Path image) throws IOException {
+            byte[] content = Files.readAllBytes(live.resolve(file));
+            try (RandomAccessFile qcow2 = new RandomAccessFile(image.toFile(), "rw")) {
                 qcow2.seek(FIRST_TABLE_FIELD);
                 long first = qcow2.readLong();
                 long second = first + Blocks.BLOCK;
                 ByteBuffer table = ByteBuffer.allocate(Blocks.BLOCK);
-                for (int block : Objects.requireNonNull(written).stream().toArray()) {
+                for (int block :
+                        Objects.requireNonNull(written.get(file)).stream().toArray()) {
                     long cluster = second + (block + 1L) * Blocks.BLOCK;
                     table.putLong(block * Long.BYTES, cluster);
                     qcow2.seek(cluster);
@@ -113,7 +133,11 @@ final class ModelVm implements TrackedDisks {
         }
 
         @Override
-        public void await() {}
+        public void await() throws IOException {
+            if (written.getOrDefault(ModelDisk.NAME, new BitSet()).intersects(unreadable)) {
+                throw new IOException("QEMU could not copy the disks: Input/output error");
+            }
+        }
 
         @Override
         public void close() {}

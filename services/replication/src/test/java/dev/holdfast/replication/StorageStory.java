@@ -3,6 +3,7 @@ package dev.holdfast.replication;
 import static dev.holdfast.replication.DiskJudge.require;
 import static dev.holdfast.replication.ModelNode.GUEST;
 
+import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.guest.GuestSpec;
@@ -45,11 +46,16 @@ final class StorageStory {
         SNAPSHOT(3),
         SCRUB(5),
         WAIT(2),
-        STOP(1),
+        STOP(2),
         START(2),
         MOVE_LIVE(2),
         MOVE_COLD(1),
         EDIT(2),
+        GROW(1),
+        /** Or takes it out, if it is there. */
+        ADD_SECOND_DISK(1),
+        /** Names a snapshot, if there is none to go back to. */
+        ROLL_BACK(2),
         VM_CRASHES(1),
         VM_CRASHES_UNTIL_ERROR(1),
         NODE_DIES(2),
@@ -59,6 +65,11 @@ final class StorageStory {
         LIVE_DISK_ROTS(4),
         STORE_ROTS(3),
         STANDBY_ROTS(1),
+        INDEX_ROTS(1),
+        /** Until the run ends, or the faults do. */
+        SECTOR_IS_UNREADABLE(1),
+        /** The disk loses its end while the VM is off. */
+        DISK_IS_SHORTENED(1),
         /** Somebody deletes the disk while the VM is off. */
         DISK_IS_DELETED(1),
         /** Until the nodes return. */
@@ -107,6 +118,7 @@ final class StorageStory {
     }
 
     private static final int UNTIL_FENCED_SECONDS = 15;
+    private static final String SNAPSHOT_NAME = "mine";
     private static final int MOST_ROUNDS = 12;
 
     private final ModelCluster cluster;
@@ -130,7 +142,7 @@ final class StorageStory {
                 new ModelCluster(folder, spec(plan), plan.isLarge() ? 8L << 30 : ModelDisk.BYTES, lines::add)) {
             StorageStory story = new StorageStory(cluster, lines);
             cluster.pass(1);
-            for (int block = 1; block < ModelDisk.BLOCKS; block++) {
+            for (int block = 1; block < ModelDisk.BLOCKS - 1; block++) {
                 cluster.run().orElseThrow().write(block, cluster.judge.write(block));
             }
             cluster.replicate();
@@ -194,7 +206,7 @@ final class StorageStory {
         Optional<ModelRun> run = cluster.run();
         switch (kind) {
             case WRITE -> {
-                if (run.isPresent()) {
+                if (run.isPresent() && ModelDisk.has(run.get().node.liveDisk(), block)) {
                     run.get().write(block, judge.write(block));
                 }
             }
@@ -206,6 +218,13 @@ final class StorageStory {
             case MOVE_LIVE -> cluster.log.ask(new OperatorCommand.Switchover(GUEST, node.name(), false, 0));
             case MOVE_COLD -> cluster.log.ask(new OperatorCommand.Switchover(GUEST, node.name(), true, 0));
             case EDIT -> edit(block);
+            case GROW -> grow();
+            case ADD_SECOND_DISK -> addOrRemoveDisk();
+            case ROLL_BACK ->
+                cluster.log.ask(
+                        guest().snapshot(SNAPSHOT_NAME).isPresent()
+                                ? new OperatorCommand.RollBack(GUEST, SNAPSHOT_NAME)
+                                : new OperatorCommand.TakeSnapshot(GUEST, SNAPSHOT_NAME, false));
             case VM_CRASHES -> crash();
             case VM_CRASHES_UNTIL_ERROR -> crashUntilError();
             case NODE_DIES -> kill(node);
@@ -215,6 +234,9 @@ final class StorageStory {
             case LIVE_DISK_ROTS -> rot(owner().liveDisk(), block);
             case STORE_ROTS -> rot(node.storeFile(), block);
             case STANDBY_ROTS -> rot(node.standbyDisk(), block);
+            case INDEX_ROTS -> rotIndexes(node);
+            case SECTOR_IS_UNREADABLE -> run.ifPresent(present -> present.vm.unreadable.set(block));
+            case DISK_IS_SHORTENED -> shortenDisk();
             case DISK_IS_DELETED -> deleteDisk();
             case NODE_IS_FULL -> node.setFull(true);
             case HOST_IS_REPLACED -> replace(node);
@@ -229,7 +251,7 @@ final class StorageStory {
 
     /** A person mends the disk of a VM that is stopped or in error. */
     private void edit(int block) throws IOException {
-        if (canBeTouched()) {
+        if (canBeTouched() && ModelDisk.has(owner().liveDisk(), block)) {
             ModelDisk.write(owner().liveDisk(), block, judge.edit(owner(), block));
         }
     }
@@ -240,6 +262,59 @@ final class StorageStory {
                 && guest().hasNewestVolumeOn(owner().name())
                 && guest().move() == null
                 && Files.exists(owner().liveDisk());
+    }
+
+    /** QEMU cannot change the disks of a VM that has a mirror. */
+    private Optional<ModelRun> runWithoutMirror() throws IOException, InterruptedException {
+        Optional<ModelRun> mirrored = cluster.run().filter(run -> run.mirror().isPresent());
+        if (mirrored.isPresent()) {
+            mirrored.get().endMirror(Mirror.Stage.LOST);
+            cluster.settle();
+        }
+        return cluster.run();
+    }
+
+    private void grow() throws IOException, InterruptedException {
+        Optional<ModelRun> run = runWithoutMirror();
+        if (run.isPresent()) {
+            ModelDisk.resize(run.get().node.liveDisk(), ModelDisk.BYTES);
+        }
+    }
+
+    /** A disk that is taken out stays in the VM until its next start. */
+    private void addOrRemoveDisk() throws IOException, InterruptedException {
+        MachineSpec machine = guest().spec().machine();
+        List<MachineDisk> disks = new ArrayList<>(machine.disks().subList(0, 1));
+        if (machine.disks().size() == 1) {
+            ModelRun run = runWithoutMirror().orElse(null);
+            if (run == null) {
+                return;
+            }
+            run.vm.attach(ModelDisk.SECOND);
+            run.vm.write(ModelDisk.SECOND, 0, judge.writeSecondDisk());
+            disks.add(MachineDisk.builder()
+                    .set(MachineDisk::file, ModelDisk.SECOND)
+                    .build());
+        }
+        cluster.log.declare(guest().specInForce().with(GuestSpec::machine, machine.with(MachineSpec::disks, disks)));
+    }
+
+    private void shortenDisk() throws IOException {
+        if (canBeTouched()) {
+            ModelDisk.tags(owner().liveDisk()).forEach(judge::forgetEdit);
+            ModelDisk.resize(owner().liveDisk(), ModelDisk.BYTES / 2);
+        }
+    }
+
+    private void rotIndexes(ModelNode node) throws IOException {
+        if (Files.exists(node.storeFile())) {
+            for (Path file : FileTree.children(node.storeFile().getParent())) {
+                if (!file.equals(node.storeFile())) {
+                    ModelDisk.rot(file, 0, judge.rot());
+                }
+            }
+            judge.checksumsAreLost(node);
+        }
     }
 
     private void deleteDisk() throws IOException {
@@ -300,6 +375,7 @@ final class StorageStory {
     private void bringAllBack() throws IOException {
         cluster.refusingNodes.clear();
         failingDevices.clear();
+        cluster.run().ifPresent(run -> run.vm.unreadable.clear());
         for (ModelNode node : cluster.nodes()) {
             if (cluster.isUp(node)) {
                 node.dieAfter(ModelNode.NEVER);
@@ -320,7 +396,7 @@ final class StorageStory {
 
     private void rot(Path file, int block) throws IOException {
         List<Long> tags = ModelDisk.tags(file);
-        if (block < tags.size() && tags.get(block) >= 0) {
+        if (ModelDisk.has(file, block) && tags.get(block) >= 0) {
             judge.forgetEdit(tags.get(block));
             ModelDisk.rot(file, block, judge.rot());
         }
@@ -332,7 +408,9 @@ final class StorageStory {
             return;
         }
         // A node that is full says so with each snapshot that it drops.
-        boolean canTellRot = judge.hasBitmap(node) && !node.isFull();
+        boolean canTellRot = judge.canTellRot(node)
+                && !node.isFull()
+                && cluster.run().filter(run -> !run.vm.unreadable.isEmpty()).isEmpty();
         Files.write(node.layout.scrubRequest(), new byte[0]);
         judge.storeIsScrubbed(node, runScrub(node).result(node.name(), false).damage() != null);
         reportScrub(node, false);

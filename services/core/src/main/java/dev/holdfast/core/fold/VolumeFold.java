@@ -134,7 +134,12 @@ final class VolumeFold {
             previous = new PreviousCopy(mirror.node(), mirror.epoch(), mirror, next, since, 0);
         } else if (guest.hasNewestVolumeOn(writer.name()) && edit.finalSnapshot == null) {
             previous = new PreviousCopy(writer.name(), mirror.epoch(), null, next, since, 0);
-            if (writer.isLive() && writer.poolStanding() != PoolStanding.FAULTED && !guest.isDamagedOn(writer.name())) {
+            // Only a restart after a crash leaves a person no time to mend the volume.
+            boolean isUntouched = edit.volumes.crashed() || !state.hasRules(RulesVersion.V5);
+            if (isUntouched
+                    && writer.isLive()
+                    && writer.poolStanding() != PoolStanding.FAULTED
+                    && !guest.isDamagedOn(writer.name())) {
                 // No node was lost, so nobody will look for a branch: the mirror has all that was acknowledged.
                 edit.surplus = Sorted.with(edit.surplus, writer.name(), mirror.epoch());
             }

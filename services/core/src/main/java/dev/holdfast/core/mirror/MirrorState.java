@@ -36,6 +36,9 @@ public sealed interface MirrorState {
     /** The mirror has every acknowledged write, and the log may count on that (rule M3). */
     record InSync(Link link) implements MirrorState {}
 
+    /** As {@link InSync}, until the node that is to have the next mirror has a snapshot that was taken since then. */
+    record Leaving(Link link, Duration since) implements MirrorState {}
+
     /** The mirror's end is reported. Writes may wait until the log shows it (rule M2). */
     record Ending() implements MirrorState {}
 
@@ -69,6 +72,9 @@ public sealed interface MirrorState {
         if (this instanceof Syncing syncing) {
             return Optional.of(syncing.link());
         }
+        if (this instanceof Leaving leaving) {
+            return Optional.of(leaving.link());
+        }
         return this instanceof InSync inSync ? Optional.of(inSync.link()) : Optional.empty();
     }
 
@@ -80,6 +86,7 @@ public sealed interface MirrorState {
     /** Whether the link can be given up only by a decision (rules M2 and L4). */
     default boolean isBound() {
         return this instanceof InSync
+                || this instanceof Leaving
                 || this instanceof Ending
                 || this instanceof Arrived
                 || this instanceof Syncing syncing && syncing.binds();

@@ -11,6 +11,7 @@ import dev.holdfast.core.mirror.MirrorState.Connecting;
 import dev.holdfast.core.mirror.MirrorState.Ending;
 import dev.holdfast.core.mirror.MirrorState.HandedOver;
 import dev.holdfast.core.mirror.MirrorState.InSync;
+import dev.holdfast.core.mirror.MirrorState.Leaving;
 import dev.holdfast.core.mirror.MirrorState.Link;
 import dev.holdfast.core.mirror.MirrorState.Orphan;
 import dev.holdfast.core.mirror.MirrorState.Over;
@@ -43,7 +44,11 @@ import java.util.stream.Stream;
  *             the mirror has to end                         Alone       report the end, release
  *             the same, and it binds (L4)                 * Ending      report the end
  * InSync      the write log is long                         InSync      take a snapshot
- *             the mirror has to end                       * Ending      report the end
+ *             another node is to have the mirror            Leaving     take a snapshot
+ *             the mirror has to end otherwise             * Ending      report the end
+ * Leaving     that node has the snapshot, or 1 min passed * Ending      report the end
+ *             the mirror has to end otherwise             * Ending      report the end
+ *             the mirror may stay                           InSync
  * Ending      the log shows the end (M2)                    Alone       release
  * TakingOver  the log shows the end (M2)                    Alone       release, start snapshots, recover until that succeeds
  *
@@ -77,6 +82,9 @@ public final class Mirroring {
     private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(1);
     /** How long a target waits for the word of a source that has ended. The source repeats it each second. */
     private static final Duration WORD_WITHIN = Duration.ofSeconds(30);
+
+    /** How long a mirror that is to move waits for the next node's snapshot. */
+    private static final Duration SUCCESSOR_TIMEOUT = Duration.ofMinutes(1);
 
     /** A write log of this size brings the next snapshot forward, so that a failover has little to replay. */
     private static final long LONG_LOG_BYTES = 256L << 20;
@@ -174,6 +182,7 @@ public final class Mirroring {
             case Alone _ -> alone();
             case Syncing(Link link, boolean binds) -> syncing(link, binds);
             case InSync(Link link) -> inSync(link);
+            case Leaving(Link link, Duration since) -> leaving(link, since);
             case Ending _ -> isEndRecorded() ? stay().in(new Alone()).and(new MirrorAction.Release()) : stay();
             case TakingOver _ -> takingOver();
             case Arrived(Link link) -> arrived(link);
@@ -302,7 +311,37 @@ public final class Mirroring {
     }
 
     private Step inSync(Link link) {
-        Optional<Step> end = endAfterLinkFailure(link).or(() -> plannedEnd(link));
+        if (successor(link).isPresent() && !isDamaged()) {
+            return stay().in(new Leaving(link, now)).and(new MirrorAction.TakeSnapshot(link.node()));
+        }
+        return endOrKeep(link);
+    }
+
+    /** The next mirror is then in sync soon, and a failover in between loses little. */
+    private Step leaving(Link link, Duration since) {
+        boolean isBehind = successor(link)
+                .filter(node -> !duty.isCopiedSince(guest.replicas().get(node), since))
+                .isPresent();
+        if (isBehind && now.minus(since).compareTo(SUCCESSOR_TIMEOUT) < 0) {
+            return keepMirror(link, false);
+        }
+        return mustEnd(link).isPresent() ? endOrKeep(link) : stay().in(new InSync(link));
+    }
+
+    /** The node that is to have the mirror instead, if nothing else ends it. */
+    private Optional<String> successor(Link link) {
+        boolean mustEndNow = endAfterLinkFailure(link).isPresent()
+                || facts.machine().disksChange()
+                || facts.here().isRestarting();
+        return mustEndNow ? Optional.empty() : duty.targets().successor(link.node(), guest, facts.others(), now);
+    }
+
+    private Optional<Step> mustEnd(Link link) {
+        return endAfterLinkFailure(link).or(() -> plannedEnd(link));
+    }
+
+    private Step endOrKeep(Link link) {
+        Optional<Step> end = mustEnd(link);
         if (end.isPresent()) {
             return ifSound(end.get().in(new Ending()));
         }

@@ -19,6 +19,9 @@ public record LastCopy(
 
     public static final LastCopy NONE = new LastCopy("", false, null, 0);
 
+    /** The occasion while a new copy is called for, and that of before is still being sent. */
+    public static final String OUTDATED = "outdated";
+
     /**
      * One order to send the last copy.
      *
@@ -34,6 +37,15 @@ public record LastCopy(
 
     public LastCopy with(@Nullable LastTransfer next) {
         return new LastCopy(occasion, taken, next, next != null && next.failure() != null ? failures + 1 : failures);
+    }
+
+    public LastCopy outdated() {
+        return new LastCopy(OUTDATED, taken, transfer, failures);
+    }
+
+    /** Whether it was taken after its node began to give its guests away. */
+    public boolean isOfDrain() {
+        return taken && !occasion.isEmpty() && !occasion.equals(OUTDATED);
     }
 
     public @Nullable String failure() {

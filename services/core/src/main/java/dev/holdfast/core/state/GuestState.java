@@ -223,7 +223,7 @@ public record GuestState(
         if (!isDrained) {
             completeMirror().ifPresent(complete -> holders.add(complete.node()));
         }
-        if (!isDrained || plan.lastCopy().taken()) {
+        if (!isDrained || plan.lastCopy().isOfDrain()) {
             replicas.keySet().stream().filter(this::hasFinalSnapshotOn).forEach(holders::add);
         }
         return holders.stream().findFirst().filter(_ -> holders.size() == 1);

@@ -206,10 +206,7 @@ class LastCopiesTest {
 
     @Test
     void aMirrorThatLacksTheCopyOfADrainIsNotPromotedBeforeIt() {
-        Incarnation owner = cluster.machine("a").incarnation;
-        Mirror mirror = new Mirror(
-                1, 1, Mirror.Stage.IN_SYNC, "b", cluster.db().replicas().get("b"), null, 0);
-        cluster.report(new ReplicaReport.MirrorReport("db", "a", owner, mirror));
+        mirrorOnB();
         stop();
         cluster.orders.carryOutAll();
         ask(new OperatorCommand.BeginMaintenance("a"));
@@ -225,6 +222,66 @@ class LastCopiesTest {
     }
 
     @Test
+    void aDrainThatBeginsDuringTheCopyOfTheStopWaitsForOneOfItsOwn() {
+        stop();
+        cluster.orders.carryOutNext();
+        ask(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.MIGRATE, false));
+        assertThat(cluster.db().hasUnsavedDataOn("a")).isTrue();
+
+        cluster.orders.carryOutAll();
+
+        assertThat(targets()).containsExactly("b", "c", "b", "c");
+        assertThat(cluster.db().hasUnsavedDataOn("a")).isFalse();
+    }
+
+    @Test
+    void eachRequestToStopTheNodeBringsANewCopy() {
+        stop();
+        ask(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.MIGRATE, false));
+        cluster.orders.carryOutAll();
+        cluster.mark();
+
+        ask(new OperatorCommand.ShutdownNode("a", ShutdownPolicy.MIGRATE, false));
+
+        assertThat(cluster.db().hasUnsavedDataOn("a")).isTrue();
+        cluster.orders.carryOutAll();
+        assertThat(targets()).containsExactly("b", "c");
+    }
+
+    @Test
+    void noWriteLogIsReplayedOverTheCopyOfADrain() {
+        mirrorOnB();
+        stop();
+        cluster.orders.carryOutAll();
+        ask(new OperatorCommand.BeginMaintenance("a"));
+
+        cluster.orders.carryOutNext();
+
+        assertThat(cluster.db().hasFinalSnapshotOn("b")).isTrue();
+        assertThat(cluster.db().completeMirror()).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatAPersonMayHaveMendedIsNotDeletedUnreadWhenItsMirrorTakesOver() {
+        mirrorOnB();
+        stop();
+        ask(new OperatorCommand.BeginMaintenance("a"));
+        cluster.orders.forgetAll();
+        ask(new OperatorCommand.RequestStart("db"));
+        for (int attempt = 0; attempt < 3; attempt++) {
+            cluster.orders.forgetAll();
+            failTo(((GuestPhase.Handing) cluster.db().phase()).target());
+            cluster.beatsFor(Duration.ofSeconds(10));
+        }
+
+        cluster.orders.carryOutAll();
+
+        assertThat(cluster.last(GuestEvent.PromoteReplica.class).mirror()).isNotNull();
+        assertThat(cluster.db().hasNewestVolumeOn("b")).isTrue();
+        assertThat(cluster.db().surplus()).isEmpty();
+    }
+
+    @Test
     void aStopDoesNotMakeADamagedVolumeFitForALastCopy() {
         ask(new OperatorCommand.RequestStop("db"));
         cluster.report(new GuestReport.VolumeChecked(
@@ -234,6 +291,13 @@ class LastCopiesTest {
         ask(new OperatorCommand.RequestStop("db"));
 
         assertThat(targets()).isEmpty();
+    }
+
+    private void mirrorOnB() {
+        Incarnation owner = cluster.machine("a").incarnation;
+        Mirror mirror = new Mirror(
+                1, 1, Mirror.Stage.IN_SYNC, "b", cluster.db().replicas().get("b"), null, 0);
+        cluster.report(new ReplicaReport.MirrorReport("db", "a", owner, mirror));
     }
 
     private void replaceAndBoot(String node) {

@@ -160,6 +160,50 @@ class MirroringTest {
     }
 
     @Test
+    void aMirrorLeavesItsNodeOnlyWhenTheNextOneHasAFreshSnapshot() {
+        MirrorOwner owner = leaving();
+        assertThat(owner.look(3)).isEmpty();
+        assertThat(owner.cluster.db().completeMirror()).isPresent();
+
+        owner.cluster.replicated("db", "b", "c");
+
+        assertThat(owner.look(2)).contains(RELEASE);
+    }
+
+    @Test
+    void aMirrorWaitsAtMostAMinuteForTheNextNode() {
+        MirrorOwner owner = leaving();
+        owner.pass(60);
+        assertThat(owner.look(2)).contains(RELEASE);
+    }
+
+    @Test
+    void aMirrorThatWasAboutToLeaveStaysIfItsNodeIsFitAgain() {
+        MirrorOwner owner = leaving();
+        owner.cluster.ask(new OperatorCommand.EndMaintenance(owner.node()));
+        owner.pass(60);
+
+        assertThat(owner.look(2)).isEmpty();
+        assertThat(owner.duty.state()).isInstanceOf(MirrorState.InSync.class);
+    }
+
+    @Test
+    void aMirrorThatFailsWhileItIsAboutToLeaveEndsAtOnce() {
+        MirrorOwner owner = leaving();
+        owner.link = LinkStatus.failed("no answer");
+        assertThat(owner.look(2)).contains(RELEASE);
+    }
+
+    private static MirrorOwner leaving() {
+        MirrorOwner owner = MirrorOwner.inSync();
+        owner.cluster.beatsFor(Duration.ofSeconds(5));
+        owner.now = owner.cluster.node("a").sentAt();
+        owner.cluster.ask(new OperatorCommand.BeginMaintenance(owner.node()));
+        assertThat(owner.look()).containsExactly(new MirrorAction.TakeSnapshot(owner.node()));
+        return owner;
+    }
+
+    @Test
     void norWhileTheLogSaysThatItIsDamaged() {
         MirrorOwner owner = MirrorOwner.inSync();
         Runner run = owner.duty.run();

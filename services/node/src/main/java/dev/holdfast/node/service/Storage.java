@@ -172,6 +172,9 @@ final class Storage implements GuestVolumes {
         folder.requireRoom(spec.machine() == null && spec.runAs() == null);
         folder.tryWriting();
         new ExpectedContent(driver, spec.storageName()).require(files, isCopied);
+        if (isCopied && spec.machine() != null) {
+            new ExpectedContent(driver, spec.storageName()).requireNoShorter(spec.machine());
+        }
         for (String file : files) {
             if (folder.find(file).filter(BasicFileAttributes::isRegularFile).isPresent()) {
                 folder.requireReadable(file);

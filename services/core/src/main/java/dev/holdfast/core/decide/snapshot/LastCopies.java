@@ -73,13 +73,20 @@ public final class LastCopies {
         send(turn, guest);
     }
 
-    /** A mirror is promoted before any replica, and lacks what a person has changed since the stop. It is kept while it is needed. */
+    /** A person may have changed the volumes since an earlier request to stop that node. */
+    public static void renew(Turn turn, String node) {
+        for (GuestState guest : turn.state().guests().values()) {
+            if (guest.hasNewestVolumeOn(node) && copyOf(guest).isOfDrain()) {
+                store(turn, guest, copyOf(guest).outdated());
+            }
+        }
+    }
+
+    /** A mirror is promoted before any replica, and its write log would undo what a person has changed since the stop. */
     private static boolean isMirrorOutdated(GuestState guest) {
         LastCopy copy = copyOf(guest);
-        return !copy.occasion().isEmpty()
-                && guest.completeMirror()
-                        .filter(mirror -> !holds(guest, copy, mirror.node()))
-                        .isPresent()
+        return copy.isOfDrain()
+                && guest.completeMirror().isPresent()
                 && guest.replicas().keySet().stream()
                         .anyMatch(node -> !guest.hasNewestVolumeOn(node) && holds(guest, copy, node));
     }
@@ -93,12 +100,18 @@ public final class LastCopies {
 
     private static void send(Turn turn, GuestState guest) {
         NodeState writer = turn.state().node(guest.lastWriter().node());
+        String occasion = occasionOf(writer);
+        if (isUnderWay(turn.state(), guest, writer.name())
+                && !occasion.isEmpty()
+                && !occasion.equals(copyOf(guest).occasion())) {
+            store(turn, guest, copyOf(guest).outdated());
+        }
         if (!canSend(turn.state(), guest, writer)
                 || isUnderWay(turn.state(), guest, writer.name())
                 || WENT_BACK.equals(copyOf(guest).failure())) {
             return;
         }
-        LastCopy copy = forOccasion(copyOf(guest), occasionOf(writer));
+        LastCopy copy = forOccasion(copyOf(guest), occasion);
         boolean isWanted = !copy.occasion().isEmpty()
                 || isStopped(guest) && !guest.replication().isPaused();
         List<String> lacking = isWanted ? lacking(turn.state(), guest, copy) : List.of();

@@ -93,10 +93,7 @@ public record MachineDrives(OperationContext context, String guest) {
         new SpecChange(context, known, changed).requireDisksFit();
         GuestSpec fixed = FixedHardware.of(context, changed, before, state);
         Operator.Answer declared = context.operator().change(before, fixed).orFailed();
-        if (isAttachedAndGone(known, fixed)) {
-            context.operator().change(fixed, before);
-            throw Failure.failed("somebody has deleted that disk meanwhile. Nothing was changed");
-        }
+        new SpecChange(context, known, fixed).undoIfDiskIsGone();
         var request = new OperatorCommand.RequestAction(guest, GuestAction.DRIVES, null);
         if (known.runners().isEmpty() || !context.operator().canAsk(request)) {
             return declared.withText("the drives of " + guest + " change at its next start");
@@ -108,15 +105,5 @@ public record MachineDrives(OperationContext context, String guest) {
         return answer.accepted() || undo
                 ? answer
                 : answer.withText(answer.text() + ". The disk is added at the next start");
-    }
-
-    /** The cluster forgets an unused disk when it orders its deletion, and orders none for a disk that is attached. */
-    private boolean isAttachedAndGone(GuestState before, GuestSpec changed) {
-        List<String> attached = changed.machine().disks().stream()
-                .map(MachineDisk::file)
-                .filter(before.unusedDisks()::containsKey)
-                .toList();
-        return !attached.isEmpty()
-                && !KnownGuest.named(context.access(), guest).disks().keySet().containsAll(attached);
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.operations.request.KnownGuest;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.storage.staging.StagedVolume;
@@ -46,11 +47,28 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
                         ? context.operator().declare(spec)
                         : context.operator().change(known.specInForce(), spec));
         if (answer.accepted()) {
+            new SpecChange(context, known, spec).undoIfDiskIsGone();
             sayDisks();
             warnOfAccount();
             resized().forEach(disk -> context.say(growth(disk, new StateReader(context.access()), context.patience())));
         }
         return new GuestDeclaration.Result(answer, NextStart.keys(known, spec));
+    }
+
+    /** The cluster forgets an unused disk when it orders its deletion, and orders none for a disk that is attached. */
+    void undoIfDiskIsGone() {
+        List<String> attached = disksOf(changed)
+                .map(MachineDisk::file)
+                .filter(known.unusedDisks()::containsKey)
+                .toList();
+        if (!attached.isEmpty()
+                && !KnownGuest.named(context.access(), known.name())
+                        .disks()
+                        .keySet()
+                        .containsAll(attached)) {
+            context.operator().change(changed, known.specInForce());
+            throw Failure.failed("somebody has deleted that disk meanwhile. Nothing was changed");
+        }
     }
 
     private GuestSpec withSlots() {

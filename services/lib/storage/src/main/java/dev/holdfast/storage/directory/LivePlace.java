@@ -219,7 +219,7 @@ final class LivePlace {
                 // Another name of the file, outside the volume, would change with it.
                 boolean hasOneName = Files.getAttribute(trash.resolve(image.path()), "unix:nlink").equals(1);
                 // The next replica makes the standby from the store instead, and checks each block of it.
-                if (hasOneName && !volume.images.rotten().areIn(image.path())) {
+                if (hasOneName && !volume.images.rotten().exist()) {
                     new Standby(layout, volume.images, image).adopt(trash.resolve(image.path()), changed.get(image));
                     volume.standby = snapshot;
                 }

@@ -100,9 +100,9 @@ public final class RottenBlocks {
                 .array();
     }
 
-    /** Whether rot was found in that disk. It may then have more, which no scrub has reached. */
-    public boolean areIn(String disk) throws IOException {
-        return !of(disk).isEmpty();
+    /** Whether rot was found in any disk. They share a device, so each may have more, which no scrub has reached. */
+    public boolean exist() throws IOException {
+        return !places().isEmpty();
     }
 
     /** The live volume is another one now. */

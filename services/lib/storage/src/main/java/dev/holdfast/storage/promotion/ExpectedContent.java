@@ -1,9 +1,12 @@
 package dev.holdfast.storage.promotion;
 
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FolderCheck;
+import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
@@ -76,9 +79,40 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
         }
     }
 
-    /** @throws Damage if one of these disks is shorter than in that snapshot */
-    public void requireNoShorter(String snapshot, List<String> disks) throws IOException {
-        requireSizes(snapshot, disks::contains);
+    /**
+     * A disk that has the size which its specification gives is meant to be so.
+     *
+     * @throws Damage if another disk is shorter than in the snapshot that the volume goes back to
+     */
+    public void requireNoShorter(MachineSpec machine) throws IOException {
+        Path live = driver.livePath(guest);
+        List<String> disks = machine.disks().stream()
+                .filter(disk -> disk.kind() == MachineDisk.Kind.DISK)
+                .filter(disk -> disk.sizeBytes() == null
+                        || live.resolve(disk.file()).toFile().length() < disk.sizeBytes())
+                .map(MachineDisk::file)
+                .toList();
+        Optional<String> base = disks.isEmpty() ? Optional.empty() : baseOfLive();
+        try {
+            if (base.isPresent()) {
+                requireSizes(base.get(), disks::contains);
+            }
+        } catch (Damage shorter) {
+            throw shorter;
+        } catch (IOException unreadableSnapshot) {
+            // That says nothing against the live volume.
+        }
+    }
+
+    /** ZFS would have to mount the snapshot of a promotion, which no failover should wait for. */
+    private Optional<String> baseOfLive() throws IOException {
+        Optional<StoredSnapshot> newest = driver.newest(guest);
+        Optional<LiveOrigin> promoted = driver.origin(guest)
+                .filter(origin -> newest.isPresent()
+                        && origin.epoch() > newest.get().snapshot().epoch());
+        return promoted.isPresent()
+                ? promoted.map(LiveOrigin::snapshot).filter(_ -> !driver.isAtomic())
+                : newest.map(StoredSnapshot::id);
     }
 
     private void requireSizes(String snapshot, Predicate<String> which) throws IOException {
