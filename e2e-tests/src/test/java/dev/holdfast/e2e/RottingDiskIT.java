@@ -20,13 +20,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** A mirrored VM on real nodes, whose disk rots, is mended by a person, or is promoted where it cannot start. */
 @NullMarked
 @Tag("release")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RottingDiskIT {
 
@@ -64,7 +68,9 @@ class RottingDiskIT {
         }
     }
 
+    /** It comes last, because no VM migrates to a node whose store is known to be damaged. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void rotInStoreAndLiveDiskAtOnceReachesNoOtherCopy() throws Exception {
         String failing = owner();
         Path store = file(failing, "images/ledger.raw/0/data");
