@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.image.ImageReader;
 import dev.holdfast.storage.image.ImageStore;
@@ -183,6 +184,17 @@ final class DiskJudge {
         sinceLastWrite.clear();
         writeTimes.clear();
         secondTag = 0;
+    }
+
+    /** Its new volume may be in place, and then has no note of what it equals. */
+    void rollbackWasCut(ModelNode node, StartGuest start) throws IOException {
+        if (node.driver
+                .origin(ModelNode.GUEST)
+                .filter(made -> made.epoch() == start.epoch())
+                .isPresent()) {
+            isRolledBack(start.replacement().snapshot());
+            bitmapIsLost(node);
+        }
     }
 
     void checksumsAreLost(ModelNode node) {

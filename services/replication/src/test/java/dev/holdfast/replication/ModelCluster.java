@@ -319,13 +319,14 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
         started.endMirror(Mirror.Stage.OFF);
     }
 
-    private boolean rollBack(GuestEvent.StartGuest start, ModelNode node) {
+    private boolean rollBack(GuestEvent.StartGuest start, ModelNode node) throws IOException {
         try {
             node.rollBack(start);
         } catch (IOException failed) {
             story.accept("  not rolled back: " + failed.getMessage());
             log.orders.startFailed(GUEST, true);
             log.ask(new OperatorCommand.RollBack(GUEST, null));
+            judge.rollbackWasCut(node, start);
             return false;
         }
         judge.isRolledBack(start.replacement().snapshot());
