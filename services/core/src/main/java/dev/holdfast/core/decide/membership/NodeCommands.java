@@ -2,7 +2,6 @@ package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.snapshot.LastCopies;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
@@ -66,9 +65,6 @@ public final class NodeCommands {
     public static Answer shutdown(Turn turn, NodeState node, ShutdownPolicy policy) {
         if (!node.isLive()) {
             return notLive(node);
-        }
-        if (policy != ShutdownPolicy.FREEZE) {
-            LastCopies.renew(turn, node.name());
         }
         if (node.shutdown() != policy) {
             turn.decide(Rule.OPERATOR, new NodeEvent.NodeShuttingDown(node.name(), node.incarnation(), policy));

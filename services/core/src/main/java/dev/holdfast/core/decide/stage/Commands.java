@@ -28,6 +28,7 @@ import dev.holdfast.core.event.SupervisionEvent;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.node.ShutdownPolicy;
 import dev.holdfast.core.plan.Move;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
@@ -76,7 +77,7 @@ public final class Commands {
             case OperatorCommand.BeginMaintenance _ -> onNode(turn, command, node -> NodeCommands.beginMaintenance(turn, node));
             case OperatorCommand.EndMaintenance _ -> onNode(turn, command, node -> NodeCommands.endMaintenance(turn, node));
             case OperatorCommand.ShutdownNode shutdown ->
-                onNode(turn, command, node -> NodeCommands.shutdown(turn, node, shutdown.policy().resolved(shutdown.reboot())));
+                onNode(turn, command, node -> shutdown(turn, node, shutdown.policy().resolved(shutdown.reboot())));
             case OperatorCommand.ReplaceNode replace ->
                 onNode(turn, command, node -> NodeCommands.replace(turn, node, replace.machine()));
             case OperatorCommand.DrillNode drill -> onNode(turn, command, node -> DrillRule.answer(turn.state(), node, drill.maxLoss()));
@@ -314,5 +315,12 @@ public final class Commands {
                         guest.name(),
                         node,
                         state.node(node).liveness().word());
+    }
+
+    private static Answer shutdown(Turn turn, NodeState node, ShutdownPolicy policy) {
+        if (node.isLive() && policy != ShutdownPolicy.FREEZE) {
+            LastCopies.renew(turn, node.name());
+        }
+        return NodeCommands.shutdown(turn, node, policy);
     }
 }
