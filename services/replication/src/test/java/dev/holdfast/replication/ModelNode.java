@@ -19,7 +19,9 @@ import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.ReplicaFloors;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.volume.LiveOrigin;
+import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.Steps;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -224,6 +226,19 @@ final class ModelNode implements AutoCloseable {
         VolumeReplacement order = start.replacement();
         new Rollback(driver, GUEST, MachineFiles.of(start.spec().machine()).disks())
                 .to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
+    }
+
+    /** A scrub covers only the blocks that the newest snapshot had when it began. */
+    boolean hasGrownSinceSnapshot() throws IOException {
+        Optional<StoredSnapshot> newest = driver.newest(GUEST);
+        if (newest.isEmpty()) {
+            return false;
+        }
+        try (ReadableSnapshot read = driver.read(GUEST, newest.get().id())) {
+            return read.images().stream()
+                    .anyMatch(image -> image.name().equals(ModelDisk.NAME)
+                            && image.bytes() < liveDisk().toFile().length());
+        }
     }
 
     void retainOwnSnapshots() {

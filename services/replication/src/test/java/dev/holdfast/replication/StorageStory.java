@@ -410,6 +410,7 @@ final class StorageStory {
         // A node that is full says so with each snapshot that it drops.
         boolean canTellRot = judge.canTellRot(node)
                 && !node.isFull()
+                && !node.hasGrownSinceSnapshot()
                 && cluster.run().filter(run -> !run.vm.unreadable.isEmpty()).isEmpty();
         Files.write(node.layout.scrubRequest(), new byte[0]);
         judge.storeIsScrubbed(node, runScrub(node).result(node.name(), false).damage() != null);

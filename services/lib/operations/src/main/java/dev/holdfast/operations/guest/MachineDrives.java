@@ -94,11 +94,16 @@ public record MachineDrives(OperationContext context, String guest) {
         GuestSpec fixed = FixedHardware.of(context, changed, before, state);
         Operator.Answer declared = context.operator().change(before, fixed).orFailed();
         new SpecChange(context, known, fixed).undoIfDiskIsGone();
+        Operator.Answer atNextStart = declared.withText("the drives of " + guest + " change at its next start");
         var request = new OperatorCommand.RequestAction(guest, GuestAction.DRIVES, null);
         if (known.runners().isEmpty() || !context.operator().canAsk(request)) {
-            return declared.withText("the drives of " + guest + " change at its next start");
+            return atNextStart;
         }
         Operator.Answer answer = context.operator().ask(request);
+        if (!answer.accepted() && !KnownGuest.named(context.access(), guest).isWanted()) {
+            // Somebody has stopped it meanwhile.
+            return atNextStart;
+        }
         if (!answer.accepted() && undo) {
             context.operator().change(fixed, before);
         }
