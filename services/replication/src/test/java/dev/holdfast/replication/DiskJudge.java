@@ -190,7 +190,8 @@ final class DiskJudge {
     void rollbackWasCut(ModelNode node, StartGuest start) throws IOException {
         if (node.driver
                 .origin(ModelNode.GUEST)
-                .filter(made -> made.epoch() == start.epoch())
+                .filter(made -> made.epoch() == start.epoch()
+                        && made.snapshot().equals(start.replacement().snapshot()))
                 .isPresent()) {
             isRolledBack(start.replacement().snapshot());
             bitmapIsLost(node);
@@ -341,8 +342,9 @@ final class DiskJudge {
                 ? Stream.concat(Stream.of(promoted, truth), states.stream())
                 : Stream.concat(Stream.of(truth), sinceLastWrite.stream());
         Optional<List<Long>> state = allowed.filter(each -> agree(disk, each))
-                .min(Comparator.comparingInt(
-                        each -> each.equals(disk) ? 0 : !isOwnDisk && each.equals(promoted) ? 1 : 2));
+                .min(Comparator.<List<Long>>comparingInt(
+                                each -> each.equals(disk) ? 0 : !isOwnDisk && each.equals(promoted) ? 1 : 2)
+                        .thenComparingLong(each -> isOwnDisk ? 0 : differencesUnderRot(disk, each)));
         require(
                 state.isPresent(),
                 Rule.BOOTS_ARE_TRUE,
@@ -361,6 +363,13 @@ final class DiskJudge {
         sinceLastWrite.add(truth);
         unusedEdits.removeAll(truth);
         isLossStated = false;
+    }
+
+    /** Rot in a promoted disk stands for the block of its snapshot: a later write would have replaced it. */
+    private long differencesUnderRot(List<Long> disk, List<Long> state) {
+        return IntStream.range(0, disk.size())
+                .filter(block -> disk.get(block) < 0 && !state.get(block).equals(promoted.get(block)))
+                .count();
     }
 
     private void checkLoss(List<Long> booted) {
