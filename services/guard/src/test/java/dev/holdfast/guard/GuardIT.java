@@ -10,14 +10,11 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.Exit;
-import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.clock.ClockReading;
-import dev.holdfast.host.clock.SystemClock;
-import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.host.process.ProcessTable;
@@ -161,8 +158,7 @@ class GuardIT {
         start("db", SLEEPS);
         for (int i = 0; i < 12; i++) {
             Thread.sleep(200);
-            client.checkIn(FIRST).orThrow();
-            client.feed(FIRST, machine.lease(LEASE), Duration.ofSeconds(1)).orThrow();
+            heartbeats(FIRST).renew(Duration.ofSeconds(1)).orThrow();
         }
 
         assertThat(machine.marked()).hasSize(1);
@@ -176,7 +172,7 @@ class GuardIT {
         assertThat(client.feed(FIRST, machine.lease(LEASE), LONG_WD).refusal()).contains(Refusal.EXPIRED);
         assertThat(client.start(machine.order("db", FIRST, SLEEPS)).refusal()).contains(Refusal.EXPIRED);
         assertThat(client.arm(FIRST, machine.lease(LEASE), LONG_WD).refusal()).contains(Refusal.NOT_NEWER);
-        assertThat(client.arm(SECOND, machine.lease(LEASE), LONG_WD).isGiven()).isTrue();
+        assertThat(heartbeats(SECOND).arm(LONG_WD).isGiven()).isTrue();
         assertThat(client.start(machine.order("db", SECOND, SLEEPS)).isGiven()).isTrue();
     }
 
@@ -189,22 +185,6 @@ class GuardIT {
 
         assertThat(client.feed(FIRST, machine.lease(Duration.ofSeconds(59)), LONG_WD).refusal())
                 .contains(Refusal.LEASE_TOO_SHORT);
-    }
-
-    @Test
-    void feedingIsRefusedWhenRecoveryHasBeenSilentForThreeWd() throws Exception {
-        Duration wd = Duration.ofMillis(500);
-        arm(FIRST, LONG_WD);
-        start("db", SLEEPS);
-        client.checkIn(FIRST).orThrow();
-        Answer<Duration> answer = client.feed(FIRST, machine.lease(LEASE), wd);
-        while (answer.isGiven()) {
-            Thread.sleep(100);
-            answer = client.feed(FIRST, machine.lease(LEASE), wd);
-        }
-
-        assertThat(answer.refusal()).contains(Refusal.RECOVERY_SILENT);
-        machine.awaitNoneMarked();
     }
 
     @Test
@@ -245,18 +225,17 @@ class GuardIT {
     }
 
     @Test
-    void theEndOfTheArmingConnectionIsALapse() throws Exception {
+    void guestsOutliveTheArmingConnectionAndAnotherOneResumes() throws Exception {
         arm(FIRST, LONG_WD);
         start("db", SLEEPS);
         machine.awaitMarked(1);
-        GuardClient observer = machine.connect();
+        GuardClient next = machine.connect();
 
         client.close();
 
-        machine.awaitNoneMarked();
-        machine.await("the proof", () -> observer.status().orThrow().state() == GuardStatus.State.EXPIRED);
-        // This process armed: without an acknowledgement the guard would kill it.
-        assertThat(observer.acknowledge(FIRST).isGiven()).isTrue();
+        machine.await("the resume", () -> next.resume().isGiven());
+        new PlayedHeartbeats(next, FIRST).renew(LONG_WD).orThrow();
+        assertThat(machine.marked()).hasSize(1);
     }
 
     @Test
@@ -458,7 +437,7 @@ class GuardIT {
             Incarnation incarnation = new Incarnation(1, k);
             machine.await(
                     "to be armed",
-                    () -> client.arm(incarnation, machine.lease(LEASE), Duration.ofMillis(300)).isGiven());
+                    () -> heartbeats(incarnation).arm(Duration.ofMillis(300)).isGiven());
             for (int i = 0; client.start(machine.order("g" + i, incarnation, SLEEPS)).isGiven() && i < 60; i++) {
                 Thread.sleep(3);
             }
@@ -540,7 +519,7 @@ class GuardIT {
     void everyServiceCanAskWhichIncarnationIsArmed() throws Exception {
         try (GuardClient recovery = machine.connect(new GuardListener() {})) {
             assertThat(recovery.isArmed(FIRST)).isFalse();
-            client.arm(FIRST, new TimeLeft(SystemClock.INSTANCE.read(), Duration.ofHours(1)), LONG_WD).orThrow();
+            arm(FIRST, LONG_WD);
 
             assertThat(recovery.isArmed(FIRST)).isTrue();
             assertThat(recovery.isArmed(SECOND)).isFalse();
@@ -564,9 +543,8 @@ class GuardIT {
 
     @Test
     void anIncarnationThatExpiresIsNotPresentAnyMore() throws Exception {
-        client.begin(present(FIRST)).orThrow();
-        next(Reply.PresentChanged.class);
         arm(FIRST, Duration.ofMillis(500));
+        next(Reply.PresentChanged.class);
 
         assertThat(next(Reply.PresentChanged.class).present()).isNull();
         assertThat(client.begin(present(SECOND)).isGiven()).isTrue();
@@ -574,7 +552,6 @@ class GuardIT {
 
     @Test
     void beforeTheNodeStopsRecoveryEndsItsGuestsAndNothingStartsMeanwhile() throws Exception {
-        client.begin(present(FIRST)).orThrow();
         arm(FIRST, LONG_WD);
         start("db", SLEEPS);
         client.mayRun(FIRST, Map.of("db", 1L)).orThrow();
@@ -619,7 +596,7 @@ class GuardIT {
 
     private void arm(Incarnation incarnation, Duration wd) {
         machine.await("the guard to arm", () -> {
-            Answer<Duration> answer = client.arm(incarnation, machine.lease(LEASE), wd);
+            Answer<Duration> answer = heartbeats(incarnation).arm(wd);
             assertThat(answer.refusal()).matches(no -> no.isEmpty() || no.get() == Refusal.GUESTS_ALIVE);
             return answer.isGiven();
         });
@@ -627,8 +604,11 @@ class GuardIT {
 
     /** Feeds for a moment only, once everything is there that has to die. */
     private void letItExpire() {
-        client.checkIn(FIRST).orThrow();
-        client.feed(FIRST, machine.lease(LEASE), Duration.ofMillis(300)).orThrow();
+        heartbeats(FIRST).renew(Duration.ofMillis(300)).orThrow();
+    }
+
+    private PlayedHeartbeats heartbeats(Incarnation incarnation) {
+        return new PlayedHeartbeats(client, incarnation);
     }
 
     private ProcessIdentity start(String guest, String script) {

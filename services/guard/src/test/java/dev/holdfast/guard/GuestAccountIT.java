@@ -83,8 +83,7 @@ class GuestAccountIT {
         client.start(order(FIRST, OBSTINATE)).orThrow();
         machine.awaitMarked(OBSTINATE_PROCESSES);
 
-        client.checkIn(FIRST).orThrow();
-        client.feed(FIRST, machine.lease(LONG_WD), Machine.WD).orThrow();
+        new PlayedHeartbeats(client, FIRST).renew(Machine.WD).orThrow();
 
         machine.awaitNoneMarked();
     }
@@ -156,7 +155,7 @@ class GuestAccountIT {
 
     private GuardClient armed(Duration wd) throws IOException {
         GuardClient client = machine.connect();
-        client.arm(FIRST, machine.lease(Duration.ofSeconds(600)), wd).orThrow();
+        new PlayedHeartbeats(client, FIRST).arm(wd).orThrow();
         return client;
     }
 

@@ -37,7 +37,6 @@ class GuestAddressIT {
     private static final GuestAddress MOVES = new GuestAddress(Networks.INTERFACE, ADDRESS, 24);
     private static final int PORT = 8080;
     private static final Incarnation FIRST = new Incarnation(1, 1);
-    private static final Duration LEASE = Duration.ofSeconds(600);
     private static final Duration LONG_WD = Duration.ofSeconds(60);
     /** The kernel counts whole seconds, and looks at most a second later. */
     private static final Duration LONGEST_AFTER = Machine.WD.plusSeconds(2);
@@ -309,7 +308,7 @@ class GuestAddressIT {
                 client[0].acknowledge(expiring.incarnation());
             }
         });
-        client[0].arm(FIRST, machine.lease(LEASE), wd).orThrow();
+        new PlayedHeartbeats(client[0], FIRST).arm(wd).orThrow();
         return client[0];
     }
 

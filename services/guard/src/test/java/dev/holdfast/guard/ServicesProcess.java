@@ -5,9 +5,6 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
-import dev.holdfast.guard.protocol.Reply;
-import dev.holdfast.host.clock.LeaseClock;
-import dev.holdfast.host.clock.SystemClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,20 +12,18 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /**
- * A node's process as far as the guard is concerned: arms, feeds and checks in, as a newer incarnation after every
- * lapse, for ever. {@code ServicesProcess RUN-FOLDER WD-MILLIS [silent]}; writes the armed incarnation to
- * run/test.armed. That WD holds once run/test.short is there. A silent one never acknowledges an expiry.
+ * A node's process as far as the guard is concerned: resumes or arms, renews the lease, and goes on as a newer incarnation after every
+ * lapse, for ever. {@code ServicesProcess RUN-FOLDER LEASE-MILLIS [silent]}; writes the armed incarnation to run/test.armed, and makes
+ * run/test.resumed. That lease holds once run/test.short is there. A silent one never acknowledges an expiry.
  */
 public final class ServicesProcess {
 
-    private static final Duration LEASE = Duration.ofSeconds(3600);
     /** Longer than a test waits: what dies meanwhile did not die for want of a feed. */
     private static final Duration LONG_WD = Duration.ofSeconds(60);
 
     private final Path runFolder;
     private final Duration wd;
     private final boolean acknowledges;
-    private final LeaseClock clock = LeaseClock.startingNow(SystemClock.INSTANCE);
 
     private ServicesProcess(Path runFolder, Duration wd, boolean acknowledges) {
         this.runFolder = runFolder;
@@ -47,7 +42,7 @@ public final class ServicesProcess {
 
     private void live() throws InterruptedException {
         try (GuardClient client = GuardClient.connect(runFolder, "node", new GuardListener() {})) {
-            Incarnation incarnation = armNewer(client);
+            Incarnation incarnation = client.resume().isGiven() ? resumed(client) : armNewer(client);
             while (feed(client, incarnation)) {
                 Thread.sleep(wd.toMillis() / 4);
             }
@@ -61,11 +56,16 @@ public final class ServicesProcess {
         }
     }
 
+    private Incarnation resumed(GuardClient client) throws IOException {
+        Files.writeString(runFolder.resolve("test.resumed"), "");
+        return client.status().orThrow().incarnation();
+    }
+
     private Incarnation armNewer(GuardClient client) throws IOException, InterruptedException {
         while (true) {
             Incarnation newest = client.status().orThrow().incarnation();
             Incarnation next = newest == null ? new Incarnation(1, 1) : new Incarnation(1, newest.k() + 1);
-            Answer<Duration> armed = client.arm(next, clock.until(clock.now().plus(LEASE)), LONG_WD);
+            Answer<Duration> armed = new PlayedHeartbeats(client, next).arm(LONG_WD);
             if (armed.isGiven()) {
                 Path written = Files.writeString(runFolder.resolve("test.armed.new"), next.toString());
                 Files.move(written, runFolder.resolve("test.armed"), StandardCopyOption.ATOMIC_MOVE);
@@ -79,9 +79,7 @@ public final class ServicesProcess {
     }
 
     private boolean feed(GuardClient client, Incarnation incarnation) {
-        Answer<Reply.Done> checkedIn = client.checkIn(incarnation);
         Duration granted = Files.exists(runFolder.resolve("test.short")) ? wd : LONG_WD;
-        return checkedIn.isGiven()
-                && client.feed(incarnation, clock.until(clock.now().plus(LEASE)), granted).isGiven();
+        return new PlayedHeartbeats(client, incarnation).renew(granted).isGiven();
     }
 }

@@ -7,10 +7,8 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
-import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.supervisor.SupervisorSettings;
-import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.process.SmallJvm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,8 +60,7 @@ class SlowGuestIT {
         try (Machine machine = new Machine()) {
             machine.startGuard();
             GuardClient node = machine.connect();
-            node.begin(new PresentIncarnation(incarnation, SystemClock.INSTANCE.read(), Map.of())).orThrow();
-            node.arm(incarnation, machine.lease(LONG.multipliedBy(2)), LONG).orThrow();
+            new PlayedHeartbeats(node, incarnation).arm(LONG).orThrow();
             node.mayRun(incarnation, Map.of("db", 1L)).orThrow();
             GuardClient recovery = GuardClient.connect(machine.run(), "recovery", new GuardListener() {
                 @Override

@@ -8,6 +8,7 @@ import dev.holdfast.host.process.Markers;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ParentBound;
 import dev.holdfast.host.process.ProcessIdentity;
+import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Supervisor, guard, services and guests as processes, killed and stopped in turn. Deaths are judged by /proc. These services
- * announce no heartbeats, like those of release 0.3, so their guests end with them. {@link PromisesIT} has the others.
+ * have no peers, so their guests end with their lease. {@link PromisesIT} has the others.
  */
 @Tag("long")
 class SupervisorIT {
@@ -46,14 +47,14 @@ class SupervisorIT {
     }
 
     @Test
-    void guestsOfKilledServicesDieAndTheServicesComeBackAsANewerIncarnation() throws Exception {
+    void guestsOfKilledServicesRunOnAndTheNextProcessResumes() throws Exception {
         ProcessIdentity services = machine.awaitRecorded("node");
         ProcessIdentity guard = machine.awaitRecorded("guard");
 
         services.kill();
 
-        machine.awaitNoneMarked();
-        machine.awaitArmedAfter(armed);
+        machine.await("the resume", () -> Files.exists(machine.run().resolve("test.resumed")));
+        assertThat(machine.marked()).hasSize(OBSTINATE_PROCESSES);
         assertThat(machine.awaitRecorded("node")).isNotEqualTo(services);
         assertThat(machine.awaitRecorded("guard")).isEqualTo(guard);
     }

@@ -147,7 +147,7 @@ final class WatchdogScenes {
         WatchdogDevice device = guard.device().orThrow().orElseThrow();
         say("device", device.name() + ", " + device.timeouts().size() + " timeouts, " + read("state"));
         incarnation = new Incarnation(1, incarnation.k() + 1);
-        guard.arm(incarnation, clock.until(clock.now().plus(PATIENCE)), wd).orThrow();
+        new PlayedHeartbeats(guard, incarnation, wd).arm(PATIENCE).orThrow();
         guest = guard.start(order()).orThrow();
         feedFor(Duration.ofSeconds(1));
         say("armed", read("state") + ", " + read("timeout"));
@@ -168,9 +168,8 @@ final class WatchdogScenes {
     }
 
     private Answer<Duration> feed() {
-        guard.checkIn(incarnation);
         fedAt = clock.now();
-        return guard.feed(incarnation, clock.until(fedAt.plus(PATIENCE)), wd);
+        return new PlayedHeartbeats(guard, incarnation, wd).renew(PATIENCE);
     }
 
     private void feedFor(Duration time) throws InterruptedException {

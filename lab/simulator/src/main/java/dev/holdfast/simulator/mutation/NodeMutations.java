@@ -3,11 +3,13 @@ package dev.holdfast.simulator.mutation;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.StartRule;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.guard.GuardState;
+import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.ReplicaFloor.Purpose;
 import java.time.Duration;
+import java.util.Optional;
 
 /** What a node does for guests, their guard and their volumes, each broken in one way (rules R5, R9 and R11). */
 final class NodeMutations {
@@ -52,8 +54,8 @@ final class NodeMutations {
             }
 
             @Override
-            public Watch.Step.Denied startDenied(Watch watch, Incarnation incarnation, Duration now) {
-                return watch instanceof Watch.Unarmed ? null : super.startDenied(watch, incarnation, now);
+            public Optional<GuardState.Denial> denialOfStart(GuardState state, Incarnation incarnation, Duration now) {
+                return super.denialOfStart(state, incarnation, now).filter(denial -> denial.reason() != Refusal.NOT_ARMED);
             }
         };
     }
@@ -69,29 +71,6 @@ final class NodeMutations {
 
             @Override
             public boolean filesStartFloor() {
-                return false;
-            }
-        };
-    }
-
-    static Parts reopenedAtBegin() {
-        return new Parts() {
-            @Override
-            public boolean reopensAtBegin() {
-                return true;
-            }
-
-            @Override
-            public boolean onlyBareWatchdogs() {
-                return true;
-            }
-        };
-    }
-
-    static Parts ownFenceIgnored() {
-        return new Parts() {
-            @Override
-            public boolean lapsesAtOwnFence() {
                 return false;
             }
         };

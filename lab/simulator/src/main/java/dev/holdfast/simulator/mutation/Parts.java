@@ -1,6 +1,9 @@
 package dev.holdfast.simulator.mutation;
 
 import dev.holdfast.core.agent.DiskRule;
+import dev.holdfast.core.agent.IncarnationInput;
+import dev.holdfast.core.agent.IncarnationLifecycle;
+import dev.holdfast.core.agent.IncarnationState;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.StartRule;
 import dev.holdfast.core.decide.stage.DecisionMaker;
@@ -9,13 +12,13 @@ import dev.holdfast.core.event.FenceEvent.PowerOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.LevelSteps;
-import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.guard.GuardInput;
+import dev.holdfast.core.guard.GuardLifecycle;
+import dev.holdfast.core.guard.GuardState;
 import dev.holdfast.core.lease.ChainedLease;
 import dev.holdfast.core.lease.Lease;
 import dev.holdfast.core.message.Input;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.promise.Ask;
-import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.safety.CopyRule;
 import dev.holdfast.core.safety.CutRule;
 import dev.holdfast.core.safety.VolumeRule;
@@ -23,6 +26,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,62 +72,29 @@ public class Parts {
         return true;
     }
 
-    public Watch.Step arm(Watch watch, Incarnation incarnation, Duration left, Duration wd, Duration now) {
-        return watch.arm(incarnation, left, wd, now);
+    /** Decides for one guard. */
+    public interface GuardRules {
+
+        GuardLifecycle.Step decide(GuardState state, GuardInput input, GuardLifecycle.Now now);
     }
 
-    public Watch.Step feed(Watch watch, Incarnation incarnation, Duration left, Duration wd, Duration now) {
-        return watch.feed(incarnation, left, wd, now);
+    /** Is called once for each guard that starts. */
+    public GuardRules guard() {
+        return GuardLifecycle::decide;
     }
 
-    /** Why the guard does not start a guest; null if it does. */
-    public Watch.Step.Denied startDenied(Watch watch, Incarnation incarnation, Duration now) {
-        return watch.startDenied(incarnation, now);
+    /** Why the guard does not launch a guest; empty if it does. */
+    public Optional<GuardState.Denial> denialOfStart(GuardState state, Incarnation incarnation, Duration now) {
+        return state.denialUnlessArmed(incarnation, now);
     }
 
-    /** Whether every guard of the run is a bare watchdog, which knows nothing of the lease, as a device is. */
-    public boolean onlyBareWatchdogs() {
+    /** Whether each host of the run has a watchdog device. */
+    public boolean hasDeviceEverywhere() {
         return false;
     }
 
-    /** Whether every attempt to begin opens the watchdog again. */
-    public boolean reopensAtBegin() {
-        return false;
-    }
-
-    /** Whether the end of the guard ends the incarnation. */
-    public boolean lapsesWithGuard() {
-        return true;
-    }
-
-    /** Whether an incarnation ends when it reads that it is fenced. */
-    public boolean lapsesAtOwnFence() {
-        return true;
-    }
-
-    /** Whether a guard answers that ask with "yes". */
-    public boolean answer(GivenPromises given, String node, Ask ask, boolean isArmed, Duration now) {
-        return isArmed && given.asked(node, ask, now);
-    }
-
-    /** The ask from which a "yes" that arrives now counts. */
-    public Ask counted(Ask answered, Duration now) {
-        return answered;
-    }
-
-    /** Whether a guard refuses the nodes whose promises the log has ended. */
-    public boolean endsPromises() {
-        return true;
-    }
-
-    /** Whether a guard that holds the lease goes on when its services end. */
-    public boolean outlivesServices() {
-        return true;
-    }
-
-    /** Whether services resume the incarnation that their guard holds, instead of beginning another. */
-    public boolean resumes() {
-        return true;
+    public IncarnationLifecycle.Step incarnation(IncarnationState state, IncarnationInput input) {
+        return IncarnationLifecycle.decide(state, input);
     }
 
     public CutRule.Verdict judgeCut(PowerOrder order, CutRule.Facts facts) {

@@ -55,7 +55,7 @@ public final class Campaign {
         }
 
         private Simulation.Order order(long seed, Simulation.Fencing fencing) {
-            return new Simulation.Order(seed, nodes, faults, Parts.REAL, Set.of(), fencing, true);
+            return new Simulation.Order(seed, nodes, faults, Parts.REAL, Set.of(), fencing);
         }
     }
 

@@ -289,7 +289,7 @@ public final class Decider {
             case NodeEvent.NodeFenced fenced ->
                 world.log.write(world.log.events, fenced.entity(), new Published(fenced));
             case PowerOrder order -> world.log.write(world.log.fenceCommands, order.node(), new Published(order));
-            case NodeEvent other when world.rack != null || world.hasPromises ->
+            case NodeEvent other ->
                 world.log.write(world.log.events, other.node(), new Published(other));
             default -> { }
         }

@@ -3,7 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.Event;
-import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.guard.GuardInput;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.promise.GuardReport;
@@ -36,31 +36,31 @@ final class GuardConnection implements Beating.PromisingGuard {
 
     @Override
     public Optional<GuardReport> beforeHeartbeat(HeartbeatNotice notice) {
-        return isLost() ? Optional.empty() : guard.beforeHeartbeat(life, notice);
+        return !isLost() && guard.accepts(new GuardInput.Announce(life.client, life.incarnation(), notice))
+                ? Optional.of(guard.links.report())
+                : Optional.empty();
     }
 
     void take(ClusterSettings next) {
         settings = next.version() > (settings == null ? 0 : settings.version()) ? next : settings;
-        guard.promises.setPeers(settings, refused);
+        guard.links.setPeers(settings, refused);
     }
 
     void heard(Heartbeat beat) {
         if (beat.guard() != null && beat.guard().contact() != null) {
-            guard.promises.knowPeer(beat.node(), beat.guard().contact());
+            guard.links.knowPeer(beat.node(), beat.guard().contact());
         }
     }
 
     /** Rule V7. */
     void read(Event event) {
-        boolean changes = switch (event) {
-            case NodeEvent.NodeFenced fenced -> refused.add(fenced.node());
-            case NodeEvent.PromisesEnded ended -> refused.add(ended.node());
-            case NodeEvent.SuspicionCleared cleared -> refused.remove(cleared.node());
-            case NodeEvent.NodeJoined joined -> refused.remove(joined.node());
-            default -> false;
-        };
-        if (changes) {
+        PromiseRules.refusalBy(event).ifPresent(change -> {
+            if (change.isRefused()) {
+                refused.add(change.node());
+            } else {
+                refused.remove(change.node());
+            }
             take(settings);
-        }
+        });
     }
 }

@@ -1,67 +1,69 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guard.Lapse;
+import dev.holdfast.core.guard.GuardAction;
+import dev.holdfast.core.guard.GuardInput;
+import dev.holdfast.core.guard.GuardLifecycle;
+import dev.holdfast.core.guard.GuardPhase;
+import dev.holdfast.core.guard.GuardState;
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.promise.GuardReport;
-import dev.holdfast.core.promise.HeartbeatNotice;
-import dev.holdfast.core.promise.ServicesState;
-import dev.holdfast.core.promise.ServicesWatch;
 import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
+import dev.holdfast.simulator.mutation.Parts;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A machine's guard: the product's watchdog over a table of processes that really run. One of this release also holds the lease, and
- * outlives the services that armed it.
- */
+/** A host's guard. It runs the product's {@link GuardLifecycle} over a table of simulated processes. */
+@NullMarked
 public final class GuardProcess {
 
-    /** A device does not know the lease: it is fed as if that never ended. */
-    private static final Duration UNKNOWN = Duration.ofHours(1);
+    /** Where the orders of an incarnation begin, on the topics of guests and of replicas. */
+    record OrderOffsets(long guests, long replicas) {}
 
-    private static final long RETURN_WITHIN = 5 * Chance.SECOND;
-    private static final Duration LEAST_RENEWAL = Duration.ofMillis(50);
-
-    /** What the guard keeps of an incarnation: where its orders begin, on the topics of guests and of replicas. */
-    record Present(Incarnation incarnation, long guestOrders, long replicaOrders) {}
-
-    /** Null in a guard of release 0.3, which is only a watchdog. */
-    final GuardPromises promises;
+    final GuardLinks links;
 
     private final Machine machine;
     private final World world;
     private final GuestProcesses guests;
-    private Watch watch;
-    private Life armedBy;
-    private boolean dead;
-    private boolean alarmSet;
-    private Present present;
-    private ServicesWatch services;
-    private boolean asks;
+    private final Parts.GuardRules rules;
+    private GuardState state;
+    private OrderOffsets orders = new OrderOffsets(0, 0);
+
+    /** The services that have armed or resumed last. */
+    private @Nullable Life services;
+
+    private boolean isDead;
+    private boolean isAlarmSet;
+    private boolean isAsking;
     private boolean wasOnPromises;
-    private Duration renewedTo = Duration.ZERO;
 
     GuardProcess(Machine machine) {
         this.machine = machine;
         this.world = machine.world;
-        this.watch = new Watch.Unarmed(machine.disk.armed);
+        this.rules = world.parts.guard();
+        this.state = GuardState.atStart(machine.hasDevice, machine.disk.armed, machine.disk.heard.read(), machine.clock.witness());
         this.guests = new GuestProcesses(machine, this);
-        this.promises = machine.hasOldGuard ? null : new GuardPromises(machine, this);
+        this.links = new GuardLinks(machine, this);
     }
 
     Duration now() {
         return Duration.ofNanos(machine.leaseNow());
     }
 
-    /** Everything the guard does by itself stands still with its machine. */
+    /** The state after all that is due. */
+    GuardState state() {
+        take(new GuardInput.Tick());
+        return state;
+    }
+
+    /** Everything the guard does by itself stands still with its host. */
     private void at(long time, Runnable event) {
         world.scheduler.at(time, () -> {
-            if (dead) {
+            if (isDead) {
                 return;
             }
             if (machine.suspendedUntil > world.now()) {
@@ -76,66 +78,73 @@ public final class GuardProcess {
         at(world.now() + nanos, event);
     }
 
-    // ---- the watchdog
+    /** Returns whether it was not refused. */
+    boolean accepts(GuardInput input) {
+        return take(input).denial() == null;
+    }
 
-    Watch.Step arm(Life life, Duration until, Duration wd) {
-        expireIfDue();
-        Watch.Step step = world.parts.arm(watch, life.incarnation(), left(until), wd, now());
-        if (step instanceof Watch.Step.To && !guests.areProvenDead()) {
-            return new Watch.Step.Denied(Refusal.GUESTS_ALIVE, "processes of guests are not yet proven dead");
+    GuardLifecycle.Step take(GuardInput input) {
+        if (state.phase() instanceof GuardPhase.Killing && guests.areProvenDead()) {
+            decide(new GuardInput.GuestsDead());
         }
-        if (step instanceof Watch.Step.To && promises != null && promises.isOutdated(left(until))) {
-            promises.fed(left(until), wd, now());
-            return new Watch.Step.Denied(Refusal.LEASE_TOO_SHORT, "the lease has changed since this feeding");
-        }
-        if (step instanceof Watch.Step.To(Watch next)) {
-            machine.disk.armed = life.incarnation();
-            armedBy = life;
-            watch = next;
-            if (holdsLease()) {
-                promises.fed(left(until), wd, now());
-                renew(true);
-                beginAsking();
-            }
-            setAlarm();
+        return decide(input);
+    }
+
+    private GuardLifecycle.Step decide(GuardInput input) {
+        GuardState before = state;
+        GuardLifecycle.Step step = rules.decide(state, input, new GuardLifecycle.Now(now(), machine.clock.witness()));
+        state = step.state();
+        for (GuardAction action : step.actions()) {
+            carryOut(action, before);
         }
         return step;
     }
 
-    Watch.Step feed(Life life, Duration until, Duration wd) {
-        expireIfDue();
-        if (holdsLease()) {
-            return feedLease(life.incarnation(), left(until), wd);
-        }
-        Watch.Step step = world.parts.feed(watch, life.incarnation(), left(until), wd, now());
-        if (step instanceof Watch.Step.To(Watch next)) {
-            watch = next;
-        }
-        return step;
-    }
-
-    void checkIn(Incarnation incarnation) {
-        expireIfDue();
-        if (watch.checkIn(incarnation, now()) instanceof Watch.Step.To(Watch next)) {
-            watch = next;
+    private void carryOut(GuardAction action, GuardState before) {
+        switch (action) {
+            case GuardAction.PersistArmed persist -> machine.disk.armed = persist.incarnation();
+            case GuardAction.FeedDevice feed -> decide(new GuardInput.DeviceFed(feed.renewal(), feed.renewal().deadline()));
+            case GuardAction.KeepUntil keep -> keepUntil(keep, before);
+            case GuardAction.KillGuests kill -> killGuests(Objects.requireNonNull(kill.expiry()));
+            case GuardAction.KillServices _, GuardAction.KillRecovery _ -> killServices();
+            case GuardAction.SendAsk send -> links.send(send.ask());
+            case GuardAction.StopDevice _, GuardAction.AnswerAsk _ -> {}
         }
     }
 
-    /** Opens the watchdog once more, which winds it up. */
-    void reopen() {
-        if (watch instanceof Watch.Armed armed && !armed.isOver(now())) {
-            watch = new Watch.Armed(armed.incarnation(), armed.wd(), now().plus(armed.wd()), now());
+    private void keepUntil(GuardAction.KeepUntil keep, GuardState before) {
+        world.invariants.lease(new LeaseStep.Renewed(machine.name, state.newest(), keep.deadline().toNanos(), keep.wd()));
+        if (before.nextTimer().filter(earlier -> keep.deadline().compareTo(earlier) < 0).isPresent()) {
+            at(worldAt(keep.deadline()), this::state);
         }
     }
 
-    private Duration left(Duration until) {
-        return machine.bareWatchdog && promises == null ? UNKNOWN : until.minus(now());
+    private void killGuests(GuardPhase.Expiry expiry) {
+        world.note(() -> machine + ": guard expires: " + expiry.detail());
+        world.rule(machine.hasDevice ? "R5_WATCHDOG_FIRED" : "R5_GUARD_EXPIRED");
+        world.invariants.guard(new GuardStep.Expired(machine.name, expiry.incarnation(), machine.clock.boot(), machine.hasDevice, expiry.detail()));
+        guests.killAll();
+        if (services != null && services.isAlive()) {
+            services.guardExpired(expiry);
+        }
+        state.nextTimer().ifPresent(due -> at(worldAt(due), this::state));
+    }
+
+    private void killServices() {
+        if (services == machine.life) {
+            world.rule("HUNG_SERVICES_KILLED");
+            machine.crashServices();
+        }
     }
 
     private void setAlarm() {
-        if (!alarmSet && watch instanceof Watch.Armed armed) {
-            alarmSet = true;
-            at(worldAt(armed.deadline()), this::alarm);
+        if (!isAlarmSet && state.phase() instanceof GuardPhase.Guarding guarding) {
+            isAlarmSet = true;
+            at(worldAt(guarding.deadline()), () -> {
+                isAlarmSet = false;
+                state();
+                setAlarm();
+            });
         }
     }
 
@@ -143,233 +152,78 @@ public final class GuardProcess {
         return machine.clock.worldAt(machine.clock.boot() + time.minus(now()).toNanos());
     }
 
-    private void alarm() {
-        alarmSet = false;
-        expireIfDue();
-        setAlarm();
-    }
-
-    /** After the machine stood still: what is due is done first. */
-    void look() {
-        expireIfDue();
-    }
-
-    private void expireIfDue() {
-        if (watch instanceof Watch.Armed armed && armed.isOver(now())) {
-            if (holdsLease()) {
-                expire(armed, Lapse.LEASE_OVER, "the lease is over");
-            } else {
-                expire(armed, Lapse.NOT_FED, "not fed for WD");
-            }
-        }
-    }
-
-    /** @param isMeant whether the rules end the incarnation whatever its lease says */
-    void giveUp(Incarnation incarnation, boolean isMeant) {
-        if (isMeant && promises != null) {
-            world.invariants.guard(new GuardStep.GivenUp(machine.name, incarnation));
-        }
-        if (watch instanceof Watch.Armed armed && armed.incarnation().equals(incarnation)) {
-            expire(armed, Lapse.GIVEN_UP, "the services gave up");
-        }
-    }
-
-    /** The process that armed is gone; a device would not notice. */
-    void connectionClosed(Life life) {
-        if (armedBy == life && holdsLease() && world.parts.outlivesServices()) {
-            armedBy = null;
-            services.ended();
-            world.invariants.guard(new GuardStep.ServicesEnded(machine.name, life.incarnation(), world.now()));
-        } else if (armedBy == life && watch instanceof Watch.Armed armed && !machine.bareWatchdog) {
-            expire(armed, Lapse.CONNECTION_CLOSED, "the connection ended");
-        }
-    }
-
-    boolean disarm(Incarnation incarnation) {
-        boolean mine = watch.startDenied(incarnation, now()) == null;
-        if (mine && guests.isEmpty()) {
-            watch = new Watch.Unarmed(incarnation);
-            armedBy = null;
-        }
-        return mine && guests.isEmpty();
-    }
-
-    private void expire(Watch.Armed armed, Lapse cause, String detail) {
-        world.note(() -> machine + ": guard expires: " + detail);
-        world.rule(machine.bareWatchdog ? "R5_WATCHDOG_FIRED" : "R5_GUARD_EXPIRED");
-        if (holdsLease()) {
-            world.invariants.guard(new GuardStep.Expired(
-                    machine.name, armed.incarnation(), machine.clock.boot(), machine.bareWatchdog, detail));
-        }
-        present = null;
-        watch = armed.expire(cause, detail, now());
-        Life life = armedBy;
-        armedBy = null;
-        guests.killAll();
-        if (life != null) {
-            life.guardExpired(cause);
-            killIfHanging(life);
-        }
-    }
-
-    /** Services that do not come back after that are killed, so that others can be started. */
-    private void killIfHanging(Life life) {
-        if (life.isFrozen()) {
-            in(RETURN_WITHIN, () -> {
-                if (life.isFrozen() && machine.life == life) {
-                    machine.crashServices();
-                }
-            });
-        }
-    }
-
     /** SIGKILL: its guests have it as their parent and die with it. */
     void die() {
-        dead = true;
+        isDead = true;
         guests.dieWithGuard();
     }
 
-    /** Whether nothing of an earlier incarnation is alive, so that the next one may begin. */
-    boolean isQuiet() {
-        boolean atRest = watch instanceof Watch.Unarmed || watch instanceof Watch.Expired;
-        return atRest && guests.areProvenDead();
-    }
-
-    // ---- the lease, in a guard of this release
-
-    private boolean holdsLease() {
-        return watch instanceof Watch.Armed && promises != null && promises.holdsLease();
-    }
-
-    boolean isHoldingLease() {
-        expireIfDue();
-        return holdsLease();
-    }
-
-    /** Until when it lets its guests run, by the world's clock; 0 unless it holds the lease. */
+    /** Until when it lets its guests run, by the world's clock; 0 unless it holds a lease. */
     long runsUntil() {
-        return holdsLease() ? worldAt(((Watch.Armed) watch).deadline()) : 0;
+        return state.phase() instanceof GuardPhase.Guarding guarding ? worldAt(guarding.deadline()) : 0;
     }
 
-    void begin(Incarnation incarnation) {
-        present = new Present(incarnation, world.log.guestCommands.end(), world.log.replicaCommands.end());
-        promises.begin(incarnation);
-        services = new ServicesWatch(now());
+    void begin(Life life) {
+        orders = new OrderOffsets(world.log.guestCommands.end(), world.log.replicaCommands.end());
+        take(new GuardInput.Begin(life.client, life.incarnation()));
     }
 
-    boolean awaitsServices() {
-        return isHoldingLease() && armedBy == null;
+    OrderOffsets orders() {
+        return orders;
     }
 
-    Present resume(Life life) {
-        armedBy = life;
-        services.spoke(now());
-        checkIn(present.incarnation());
-        return present;
+    boolean resumes(Life life) {
+        boolean isResumed = accepts(new GuardInput.Resume(life.client));
+        services = isResumed ? life : services;
+        return isResumed;
     }
 
-    /** The number of the last heartbeat that may have been sent. */
-    long lastSeq() {
-        return services.lastSeq();
-    }
-
-    Optional<GuardReport> beforeHeartbeat(Life life, HeartbeatNotice notice) {
-        if (!isSpokenToBy(life) || watch instanceof Watch.Armed armed && ServicesWatch.isRecoverySilent(armed, now())) {
-            return Optional.empty();
+    boolean arms(Life life, Duration until, Duration wd) {
+        boolean isArmed = accepts(new GuardInput.Arm(life.client, life.incarnation(), until, wd));
+        if (isArmed) {
+            services = life;
+            if (!isAsking) {
+                isAsking = true;
+                in(0, this::askForPromises);
+            }
+            setAlarm();
         }
-        services.announced(notice, now());
-        GuardReport report = promises.beforeHeartbeat(notice, now());
-        renew(false);
-        return Optional.of(report);
+        return isArmed;
     }
 
-    void pauseAsks(Life life) {
-        if (isSpokenToBy(life)) {
-            promises.pauseAsks();
+    void disconnected(Life life) {
+        boolean wasConnected = state.phase() instanceof GuardPhase.Armed;
+        take(new GuardInput.Disconnected(life.client));
+        if (wasConnected && state.phase() instanceof GuardPhase.AwaitingServices) {
+            world.invariants.guard(new GuardStep.ServicesEnded(machine.name, life.incarnation(), world.now()));
         }
     }
 
-    private boolean isSpokenToBy(Life life) {
-        expireIfDue();
-        boolean isPresent = present != null && present.incarnation().equals(life.incarnation());
-        if (isPresent) {
-            services.spoke(now());
-        }
-        return isPresent;
-    }
-
-    private Watch.Step feedLease(Incarnation incarnation, Duration left, Duration wd) {
-        Watch.Step.Denied denied = watch.startDenied(incarnation, now());
-        denied = denied != null ? denied : Watch.outOfRange(left, wd);
-        if (denied != null) {
-            return denied;
-        }
-        promises.fed(left, wd, now());
-        renew(true);
-        return new Watch.Step.To(watch);
-    }
-
-    /** Feeds itself, as far as its lease allows. */
-    void renew(boolean always) {
-        Watch.Armed next = holdsLease() ? promises.renewed((Watch.Armed) watch, now()).orElse(null) : null;
-        Duration gain = next == null ? Duration.ZERO : next.deadline().minus(renewedTo);
-        if (next == null || !always && !gain.isNegative() && gain.compareTo(LEAST_RENEWAL) < 0) {
+    private void askForPromises() {
+        isAsking = state().isGuarding();
+        if (!isAsking) {
             return;
         }
-        world.invariants.lease(new LeaseStep.Renewed(machine.name, next.incarnation(), next.deadline().toNanos(), next.wd()));
-        renewedTo = next.deadline();
-        watch = next;
-        if (gain.isNegative()) {
-            at(worldAt(renewedTo), this::expireIfDue);
-        }
-    }
-
-    private void beginAsking() {
-        if (!asks) {
-            asks = true;
-            in(0, this::ask);
-        }
-    }
-
-    private void ask() {
-        asks = isHoldingLease();
-        if (!asks) {
-            return;
-        }
-        renew(false);
-        Duration now = now();
-        if (promises.isOnPromises(now) != wasOnPromises) {
+        if (state.isOnPromises(now()) != wasOnPromises) {
             wasOnPromises = !wasOnPromises;
             world.rule(wasOnPromises ? "V3_ON_PROMISES" : "V3_OFF_PROMISES");
             world.note(() -> machine + (wasOnPromises ? ": runs on promises" : ": no longer runs on promises"));
         }
-        ServicesState state = services.look(now);
-        promises.ask(state == ServicesState.RESTARTING && machine.diskHangs() > 0 ? ServicesState.DISK_HANGS : state, now);
-        in(promises.interval().toNanos(), this::ask);
-        if (armedBy != null && (services.heartbeatHangs(now) || services.restartsRecovery((Watch.Armed) watch, now))) {
-            world.rule("HUNG_SERVICES_KILLED");
-            machine.crashServices();
-        }
+        long interval = state.guarded().announcedLease().times().interval().toNanos();
+        take(new GuardInput.AskDue(machine.clock.witness(), machine.diskHangs() > 0, true));
+        in(interval, this::askForPromises);
     }
-
-    // ---- guests
 
     public GuestProcesses guests() {
         return guests;
     }
 
-    /** Why it starts nothing for that incarnation; null if it does. */
-    Watch.Step.Denied startDenied(Incarnation by) {
-        expireIfDue();
-        return world.parts.startDenied(watch, by, now());
+    /** Why it launches nothing for that incarnation; empty if it does. */
+    Optional<Refusal> refusalOfStart(Incarnation by) {
+        return world.parts.denialOfStart(state(), by, now()).map(GuardState.Denial::reason);
     }
 
     void start(StartGuest order, Incarnation by, GuestProcesses.Answer answer) {
-        Watch.Step.Denied denied = startDenied(by);
-        if (denied != null) {
-            answer.given(denied.reason());
-        } else {
-            guests.start(order, by, answer);
-        }
+        refusalOfStart(by).ifPresentOrElse(answer::given, () -> guests.start(order, by, answer));
     }
 }

@@ -100,7 +100,7 @@ public final class GuestProcesses {
     }
 
     private void launch(Entry entry, Incarnation by, Answer answer) {
-        boolean denied = guard.startDenied(by) != null;
+        boolean denied = guard.refusalOfStart(by).isPresent();
         if (entry.ending || denied) {
             table.remove(entry.order.guest(), entry);
             finishKilling();

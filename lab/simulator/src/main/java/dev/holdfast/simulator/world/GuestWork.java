@@ -276,7 +276,6 @@ final class GuestWork {
             switch (step) {
                 case ACCEPTED -> {
                     busy = true;
-                    life.usesLease("accepts a start of " + guest);
                     life.act(Trap.Place.BEFORE_START, next);
                 }
                 case ANNOUNCED -> life.in(world.chance.millis(1, 8), next);

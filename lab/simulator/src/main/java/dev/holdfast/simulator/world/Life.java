@@ -4,7 +4,10 @@ import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.agent.Feeder;
 import dev.holdfast.core.agent.GuestHost;
+import dev.holdfast.core.agent.IncarnationInput;
+import dev.holdfast.core.agent.IncarnationLifecycle;
 import dev.holdfast.core.agent.IncarnationRule;
+import dev.holdfast.core.agent.IncarnationState;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.RestartPause;
@@ -14,8 +17,8 @@ import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
-import dev.holdfast.core.guard.Lapse;
-import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.guard.GuardInput;
+import dev.holdfast.core.guard.GuardPhase;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
@@ -37,11 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * One incarnation of a node's services, in the order in which the product begins it: the log read to its end, nothing
- * of before alive, the incarnation filed, the orders positioned, and only then the first beat. If the guard still holds the lease of
- * an incarnation whose process has ended, that one is resumed instead.
- */
+/** One attempt of a node's services to begin or resume an incarnation. It runs the product's {@link IncarnationLifecycle}. */
 public final class Life extends Services {
 
     private static final long RETRY = 250 * Chance.MILLI;
@@ -49,6 +48,8 @@ public final class Life extends Services {
     private static final int BEATS_BETWEEN_CHECKS = 120;
     private static final long LOOK = 100 * Chance.MILLI;
 
+    /** The number of its connection to the guard. */
+    final long client;
     RunningGuests running = new RunningGuests();
     public final SeenBeats seen = new SeenBeats();
     final Reports guestReports;
@@ -60,16 +61,16 @@ public final class Life extends Services {
     private ClusterSettings settings;
     private long newsFrom;
     private long settingsVersion;
+    private IncarnationState state = new IncarnationState.ReadingLog();
     private Incarnation incarnation;
     private Beating beating;
     private Feeder feeder;
-    /** Null with a guard of release 0.3. */
     private GuardConnection connection;
     /** The last beat of the process before; 0 unless the incarnation is resumed. */
     private long resumedAfter;
     private Fencer fencer;
     private Reader powerOrders;
-    private boolean stopping;
+    private boolean hasCheckedGuard;
     private boolean first = true;
     private long begunAt;
     private long leaseOrigin;
@@ -79,6 +80,7 @@ public final class Life extends Services {
 
     Life(Machine machine) {
         super(machine);
+        this.client = ++machine.connections;
         this.guestReports = new Reports(this, world.log.guestReports);
         this.replicaReports = new Reports(this, world.log.replicaReports);
         this.replication = new Replication(this);
@@ -111,82 +113,136 @@ public final class Life extends Services {
     }
 
     private void readLog() {
-        if (machine.guard != null && world.parts.reopensAtBegin()) {
-            machine.guard.reopen();
-        }
         if (!machine.isConnected() || !world.log.available()) {
             in(RestartPause.NOT_READY.toNanos(), this::readLog);
             return;
         }
         newsFrom = world.log.events.end();
         settings = world.settings();
-        if (machine.guard != null && machine.guard.awaitsServices() && world.parts.resumes()) {
-            resume(machine.guard.resume(this));
+        take(new IncarnationInput.LogRead(world.committed().node(machine.name)));
+    }
+
+    private void take(IncarnationInput input) {
+        IncarnationLifecycle.Step step = world.parts.incarnation(state, input);
+        boolean changes = !step.state().equals(state);
+        state = step.state();
+        if (changes && state instanceof IncarnationState.Refused refused) {
+            world.note(() -> machine + ": refuses to begin: " + refused.why());
+            world.rule("R1_REFUSED");
+            machine.refused = true;
+            vanish();
+            machine.life = null;
+        }
+        boolean isOver = changes && (state instanceof IncarnationState.Ended || state instanceof IncarnationState.Failed);
+        carryOut(step.actions(), isOver ? this::end : () -> { });
+    }
+
+    /** Some actions take their time, and the process may stand still or die in between. */
+    private void carryOut(List<IncarnationLifecycle.Action> actions, Runnable then) {
+        if (actions.isEmpty()) {
+            then.run();
             return;
         }
+        Runnable rest = () -> carryOut(actions.subList(1, actions.size()), then);
+        Runnable all = () -> {
+            carryOut(actions.getFirst());
+            rest.run();
+        };
+        switch (actions.getFirst()) {
+            case WAIT -> in(LOOK, all);
+            case CHECK_GUARD -> {
+                if (state instanceof IncarnationState.AwaitingGuard && !hasCheckedGuard) {
+                    hasCheckedGuard = true;
+                    in(world.chance.millis(10, 100), all);
+                } else {
+                    all.run();
+                }
+            }
+            case BEGIN -> in(world.chance.millis(1, 10), () -> {
+                if (state instanceof IncarnationState.Current) {
+                    all.run();
+                }
+            });
+            case GIVE_UP -> {
+                if (hasLapsed()) {
+                    act(Trap.Place.BEFORE_GIVE_UP, all);
+                } else {
+                    all.run();
+                }
+            }
+            default -> all.run();
+        }
+    }
+
+    private void carryOut(IncarnationLifecycle.Action action) {
+        switch (action) {
+            case ASK_TO_RESUME -> askToResume();
+            case READ_PAST -> readPast();
+            case WAIT -> { }
+            case CHECK_GUARD -> checkGuard();
+            case BEGIN -> beginAnew();
+            case RESUME -> resume();
+            case START_HEARTBEATS -> beginBeating();
+            case STOP_HEARTBEATS -> stopBeating();
+            case END_GUESTS_AND_DISARM -> endGuests();
+            case GIVE_UP -> giveUp();
+            case REPORT -> report();
+            case JOIN_ANEW -> joinAnew();
+        }
+    }
+
+    private void askToResume() {
+        if (machine.guard != null && machine.guard.resumes(this)) {
+            incarnation = machine.guard.state().newest();
+            take(new IncarnationInput.GuardHolds(incarnation));
+        } else {
+            take(new IncarnationInput.GuardHoldsNone());
+        }
+    }
+
+    private void readPast() {
         KnownBeat newest = world.log.newestBeat(machine.name);
         if (machine.disk.incarnation != null && world.parts.diskWentBack(
                 machine.disk.incarnation.incarnation(), machine.disk.beat, newest)) {
-            world.note(() -> machine + ": its disk went back, and it joins anew");
-            world.rule("R1_DISK_WENT_BACK");
-            vanish();
-            machine.life = null;
-            machine.joinsAnew.run();
-            return;
-        }
-        switch (IncarnationRule.next(
-                machine.identity(), newest == null ? null : newest.incarnation(),
-                world.committed().node(machine.name).replaced())) {
-            case IncarnationRule.Next.Begin begin -> {
-                incarnation = begin.incarnation();
-                in(world.chance.millis(10, 100), this::awaitQuiet);
-            }
-            case IncarnationRule.Next.Refuse refuse -> {
-                world.note(() -> machine + ": refuses to begin: " + refuse.reason());
-                world.rule("R1_REFUSED");
-                machine.refused = true;
-                vanish();
-                machine.life = null;
-            }
+            take(new IncarnationInput.DiskWentBack("the log knows more"));
+        } else {
+            take(new IncarnationInput.PastRead(
+                    machine.identity(), newest == null ? null : newest.incarnation(), world.committed().node(machine.name).replaced()));
         }
     }
 
-    private void resume(GuardProcess.Present present) {
-        incarnation = present.incarnation();
-        if (IncarnationRule.isOver(incarnation, world.committed().node(machine.name))) {
-            world.rule("NOT_RESUMED");
-            world.invariants.readOwnFence(machine.name, incarnation);
-            vanish();
-            machine.guard.giveUp(incarnation, false);
-            machine.lifeEnded(this, Duration.ZERO);
-            return;
+    private void joinAnew() {
+        world.note(() -> machine + ": its disk went back, and it joins anew");
+        world.rule("R1_DISK_WENT_BACK");
+        vanish();
+        machine.life = null;
+        machine.joinsAnew.run();
+    }
+
+    /** On a disk that hangs, the incarnation could not be persisted. */
+    private void checkGuard() {
+        GuardPhase phase = machine.guard == null ? null : machine.guard.state().phase();
+        boolean isQuiet = phase instanceof GuardPhase.Unarmed || phase instanceof GuardPhase.Expired;
+        take(new IncarnationInput.GuardChecked(phase instanceof GuardPhase.Guarding, isQuiet && machine.diskHangs() == 0));
+    }
+
+    private void beginAnew() {
+        incarnation = ((IncarnationState.Current) state).incarnation();
+        machine.disk.incarnation = new IncarnationRule.Filed(machine.bootId, incarnation);
+        world.note(() -> machine + ": begins as " + incarnation);
+        world.rule("R1_BEGUN");
+        if (machine.guard != null) {
+            machine.guard.begin(this);
+            connection = new GuardConnection(this, settings);
         }
+    }
+
+    private void resume() {
         world.note(() -> machine + ": resumes " + incarnation);
         world.rule("RESUMED");
         running = new RunningGuests(machine.guard.guests().epochs(), _ -> { });
-        resumedAfter = machine.guard.lastSeq();
+        resumedAfter = machine.guard.state().guarded().services().announced().seq();
         connection = new GuardConnection(this, settings);
-        beginBeating();
-        readers.get(1).goBack(world.log.guestCommands.end() - present.guestOrders());
-        readers.get(2).goBack(world.log.replicaCommands.end() - present.replicaOrders());
-    }
-
-    private void awaitQuiet() {
-        // Only a known mistake comes here while the guard waits for its services.
-        if (machine.guard == null || !machine.guard.isQuiet() && !machine.guard.awaitsServices() || machine.diskHangs() > 0) {
-            in(LOOK, this::awaitQuiet);
-            return;
-        }
-        in(world.chance.millis(1, 10), () -> {
-            machine.disk.incarnation = new IncarnationRule.Filed(machine.bootId, incarnation);
-            world.note(() -> machine + ": begins as " + incarnation);
-            world.rule("R1_BEGUN");
-            if (machine.guard != null && machine.guard.promises != null) {
-                machine.guard.begin(incarnation);
-                connection = new GuardConnection(this, settings);
-            }
-            beginBeating();
-        });
     }
 
     private void beginBeating() {
@@ -204,15 +260,13 @@ public final class Life extends Services {
         leaseOrigin = machine.leaseNow();
         Pulse pulse = new Pulse(
                 machine.name, settings.heartbeatTopicId(), incarnation, machine.bootId,
-                machine.bareWatchdog ? "device" : "process", settings.version());
+                machine.hasDevice ? "device" : "process", settings.version());
         settingsVersion = settings.version();
         beating = new Beating(
                 pulse, settings.timingOfNodes(), world.parts.lease(), new Clocks(), this::seenThen, running::now,
                 () -> machine.pool, () -> null);
         feeder = new Feeder(beating, new FedGuard());
-        if (connection != null) {
-            beating.announceTo(connection);
-        }
+        beating.announceTo(connection == null ? _ -> Optional.empty() : connection);
         if (resumedAfter > 0) {
             beating.resumeAfter(resumedAfter);
         }
@@ -222,6 +276,10 @@ public final class Life extends Services {
         news.goBack(world.log.events.end() - newsFrom);
         beat();
         in(world.chance.millis(0, 250), this::feed);
+        if (resumedAfter > 0) {
+            readers.get(1).goBack(world.log.guestCommands.end() - connection.guard.orders().guests());
+            readers.get(2).goBack(world.log.replicaCommands.end() - connection.guard.orders().replicas());
+        }
     }
 
     private final class Clocks implements Beating.Clocks {
@@ -259,7 +317,7 @@ public final class Life extends Services {
         if (machine.diskHangs() > 0 && world.parts.holdsBeatsBack()) {
             world.rule("R2_HELD_BACK");
             if (connection != null && !connection.isLost()) {
-                connection.guard.pauseAsks(this);
+                connection.guard.take(new GuardInput.PauseAsks(client, incarnation));
             }
             in(timing().beat().toNanos(), this::beat);
             return;
@@ -275,7 +333,7 @@ public final class Life extends Services {
                 act(Trap.Place.BEFORE_SEND, () -> send(send, at));
             }
             case Beating.Beat.Withheld() -> in(timing().beat().toNanos(), this::beat);
-            case Beating.Beat.Over(Lapsed.Reason reason, String detail) -> lapse(reason, detail);
+            case Beating.Beat.Over(Lapsed.Reason reason, String detail) -> take(new IncarnationInput.LeaseLost(reason, detail));
         }
     }
 
@@ -336,24 +394,21 @@ public final class Life extends Services {
 
     private void feed() {
         switch (beating.feed()) {
-            case Beating.Feeding.Feed feeding -> {
-                usesLease("would feed its guard");
-                act(Trap.Place.BEFORE_FEED, () -> feedGuard(feeding));
-            }
+            case Beating.Feeding.Feed feeding -> act(Trap.Place.BEFORE_FEED, () -> feedGuard(feeding));
             case Beating.Feeding.Wait() -> world.rule("R5_NOT_FED");
             case Beating.Feeding.Over(Lapsed.Reason reason, String detail) -> {
-                lapse(reason, detail);
+                take(new IncarnationInput.LeaseLost(reason, detail));
                 return;
             }
         }
         if (machine.guard != null) {
-            machine.guard.checkIn(incarnation);
+            machine.guard.take(new GuardInput.CheckIn(incarnation));
         }
         in(Math.min(timing().feed().toNanos(), RETRY), this::feed);
     }
 
     private void feedGuard(Beating.Feeding.Feed feeding) {
-        if (machine.guard == null || connection != null && connection.isLost()) {
+        if (connection == null || connection.isLost()) {
             guardLost();
             return;
         }
@@ -364,35 +419,16 @@ public final class Life extends Services {
 
         @Override
         public boolean arm(Beating.Feeding.Feed feeding) {
-            return machine.guard.arm(Life.this, deadline(feeding), feeding.wd()) instanceof Watch.Step.To;
+            return machine.guard.arms(Life.this, deadline(feeding), feeding.wd());
         }
 
         @Override
         public boolean feed(Beating.Feeding.Feed feeding) {
-            Watch.Step step = machine.guard.feed(Life.this, deadline(feeding), feeding.wd());
-            if (step instanceof Watch.Step.To) {
-                usesLease("feeds its guard");
-            }
-            if (step instanceof Watch.Step.Denied && !world.parts.lapsesWithGuard()) {
-                forgetArming();
-            }
-            return step instanceof Watch.Step.To;
+            return machine.guard.accepts(new GuardInput.Feed(client, incarnation, deadline(feeding), feeding.wd()));
         }
 
         private Duration deadline(Beating.Feeding.Feed feeding) {
             return feeding.until().plusNanos(leaseOrigin);
-        }
-    }
-
-    /** A known mistake: the incarnation outlives its guard's expiry and arms it again. */
-    private void forgetArming() {
-        feeder = new Feeder(beating, new FedGuard());
-    }
-
-    /** Where the guard holds the lease, only what the guard does with it counts. */
-    void usesLease(String what) {
-        if (connection == null) {
-            world.invariants.lease(new LeaseStep.Used(machine.name, incarnation, machine.clock.boot(), what));
         }
     }
 
@@ -408,46 +444,62 @@ public final class Life extends Services {
         }
     }
 
-    void guardExpired(Lapse cause) {
-        in(world.chance.millis(1, 5), () -> {
-            if (cause == Lapse.LEASE_OVER) {
-                lapse(Lapsed.Reason.LEASE_EXPIRED, "no heartbeat was acknowledged in time, and too few guards promised");
-            } else if (world.parts.lapsesWithGuard()) {
-                lapse(Lapsed.Reason.GUARD_EXPIRED, "the guard was not fed in time");
-            } else {
-                forgetArming();
-            }
-        });
+    void guardExpired(GuardPhase.Expiry expiry) {
+        in(world.chance.millis(1, 5), () -> take(new IncarnationInput.GuardExpired(expiry.cause(), expiry.detail())));
     }
 
     void guardLost() {
-        in(world.chance.millis(1, 5), () -> lapse(Lapsed.Reason.GUARD_LOST, "the guard is gone"));
+        in(world.chance.millis(1, 5), () -> take(new IncarnationInput.GuardLost("it was killed")));
     }
 
-    private void lapse(Lapsed.Reason reason, String detail) {
-        if (beating == null) {
-            vanish();
-            machine.lifeEnded(this, Duration.ZERO);
+    private boolean hasLapsed() {
+        return beating != null && state instanceof IncarnationState.Ended ended && ended.reason() != Lapsed.Reason.STOPPED;
+    }
+
+    private void stopBeating() {
+        if (hasLapsed() && state instanceof IncarnationState.Ended(Lapsed.Reason reason, String detail)) {
+            beating.lapse(reason);
+            world.note(() -> machine + "/" + incarnation + " lapses: " + detail);
+            world.rule("R3_LAPSED");
+        }
+        readers.forEach(Reader::close);
+    }
+
+    private void giveUp() {
+        if (state instanceof IncarnationState.Failed) {
+            world.rule("NOT_RESUMED");
+            world.invariants.readOwnFence(machine.name, incarnation);
+        }
+        if (machine.guard == null || incarnation == null) {
             return;
         }
-        beating.lapse(reason);
-        world.note(() -> machine + "/" + incarnation + " lapses: " + detail);
-        world.rule("R3_LAPSED");
-        readers.forEach(Reader::close);
-        act(Trap.Place.BEFORE_GIVE_UP, () -> {
-            if (machine.guard != null) {
-                machine.guard.giveUp(incarnation, reason == Lapsed.Reason.SUSPENDED);
-            }
-            file(reason, detail);
-            Duration lasted = Duration.ofNanos(world.now() - begunAt);
-            vanish();
-            machine.lifeEnded(this, lasted);
-        });
+        // These end the incarnation whatever its lease says.
+        if (state instanceof IncarnationState.Ended ended
+                && (ended.reason() == Lapsed.Reason.SUSPENDED || ended.reason() == Lapsed.Reason.STOPPED)) {
+            world.invariants.guard(new GuardStep.GivenUp(machine.name, incarnation));
+        }
+        machine.guard.take(new GuardInput.GiveUp(client, incarnation, "the services gave up"));
+        machine.guard.take(new GuardInput.Acknowledge(incarnation));
     }
 
-    private void file(Lapsed.Reason reason, String detail) {
-        Lapsed lapsed = new Lapsed(machine.name, incarnation, reason, machine.clock.witness(), detail);
-        machine.link.produce(world.log.heartbeats, machine.name, lapsed, this, offset -> { });
+    private void report() {
+        if (beating != null && state instanceof IncarnationState.Ended(Lapsed.Reason reason, String detail)) {
+            Lapsed lapsed = new Lapsed(machine.name, incarnation, reason, machine.clock.witness(), detail);
+            machine.link.produce(world.log.heartbeats, machine.name, lapsed, this, offset -> { });
+        }
+    }
+
+    private void end() {
+        vanish();
+        if (machine.guard != null) {
+            machine.guard.disconnected(this);
+        }
+        if (state instanceof IncarnationState.Ended ended && ended.reason() == Lapsed.Reason.STOPPED) {
+            machine.stopped = true;
+            machine.lifeStopped(this);
+        } else {
+            machine.lifeEnded(this, beating == null ? Duration.ZERO : Duration.ofNanos(world.now() - begunAt));
+        }
     }
 
     /** The process is gone; what it handed to the network may still arrive. */
@@ -491,8 +543,8 @@ public final class Life extends Services {
                 case NodeFenced fenced when fenced.ends(machine.name, incarnation) -> {
                     world.rule("OWN_FENCE");
                     world.invariants.readOwnFence(machine.name, incarnation);
-                    if (world.parts.lapsesAtOwnFence()) {
-                        lapse(Lapsed.Reason.LEASE_EXPIRED, fenced.summary());
+                    take(new IncarnationInput.Fenced(fenced));
+                    if (hasLapsed()) {
                         return;
                     }
                 }
@@ -501,21 +553,17 @@ public final class Life extends Services {
         }
     }
 
-    /** Whether its guests outlive it. */
-    public boolean leavesGuestsToGuard() {
-        return connection != null;
+    private boolean isStopping() {
+        return state instanceof IncarnationState.Stopping;
     }
 
     public boolean holdsLease() {
-        return !stopping && beating.holdsLease();
+        return !isStopping() && beating.holdsLease();
     }
 
-    /** Of a guard that holds the lease, recovery asks only whether it is armed. */
+    /** Recovery asks the guard whether it is armed. */
     GuestHost.Permit permit() {
-        if (connection == null) {
-            return new GuestHost.Permit(holdsLease(), !stopping && feeder.mayStartGuests());
-        }
-        boolean isArmed = !stopping && !connection.isLost() && connection.guard.startDenied(incarnation) == null;
+        boolean isArmed = !isStopping() && connection != null && !connection.isLost() && connection.guard.refusalOfStart(incarnation).isEmpty();
         return new GuestHost.Permit(isArmed, isArmed);
     }
 
@@ -538,10 +586,15 @@ public final class Life extends Services {
     // ---- an orderly end
 
     void stop() {
-        if (!isAtWork() || stopping) {
-            return;
+        if (isAtWork()) {
+            take(new IncarnationInput.Stop("asked"));
         }
-        stopping = true;
+    }
+
+    private void endGuests() {
+        if (machine.guard != null) {
+            machine.guard.take(new GuardInput.StopNode(incarnation));
+        }
         world.struck(Fault.NODE_STOPPED);
         world.note(() -> machine + "/" + incarnation + " is stopped in an orderly way");
         orders.nodeStops();
@@ -554,19 +607,8 @@ public final class Life extends Services {
             in(50 * Chance.MILLI, () -> awaitStopped(deadline));
             return;
         }
-        boolean isDisarmed = machine.guard != null && machine.guard.disarm(incarnation);
-        if (connection != null && !isDisarmed && machine.guard != null) {
-            machine.guard.giveUp(incarnation, true);
-        }
-        if (connection == null || isDisarmed) {
-            file(Lapsed.Reason.STOPPED, "asked");
-        }
-        Life ended = this;
-        machine.stopped = true;
-        vanish();
-        if (machine.guard != null) {
-            machine.guard.connectionClosed(ended);
-        }
-        machine.lifeStopped(ended);
+        boolean isDisarmed = machine.guard != null
+                && machine.guard.accepts(new GuardInput.Disarm(client, incarnation, machine.guard.guests().isEmpty() ? 0 : 1));
+        take(new IncarnationInput.GuestsEnded(isDisarmed));
     }
 }

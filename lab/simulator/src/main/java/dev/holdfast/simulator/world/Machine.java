@@ -26,10 +26,10 @@ public final class Machine {
 
     final World world;
     public final String name;
-    /** Whether a watchdog device ends its guests. Under a guard of release 0.3 it stands for that guard, and knows no lease. */
-    final boolean bareWatchdog;
-    /** Whether its guard is of release 0.3, and gives and takes no promises. */
-    boolean hasOldGuard = true;
+    /** Whether a watchdog device ends its guests. */
+    final boolean hasDevice;
+    /** How many connections its services have made to a guard. */
+    long connections;
     final GuardPorts ports;
     public Disk disk = new Disk();
     public final Link link;
@@ -102,10 +102,10 @@ public final class Machine {
     /** Its size, its UPS, and what its root allows. */
     final Host host = new Host(this);
 
-    Machine(World world, String name, boolean bareWatchdog) {
+    Machine(World world, String name, boolean hasDevice) {
         this.world = world;
         this.name = name;
-        this.bareWatchdog = bareWatchdog;
+        this.hasDevice = hasDevice;
         this.link = new Link(this);
         this.ports = new GuardPorts(this);
         this.id = name + "-machine-1";
@@ -207,10 +207,6 @@ public final class Machine {
     }
 
     private void startGuard() {
-        if (world.hasPromises && hasOldGuard && boots > 1 && world.chance.oneIn(2)) {
-            world.note(() -> name + ": is upgraded");
-            hasOldGuard = false;
-        }
         guard = new GuardProcess(this);
     }
 
@@ -255,7 +251,7 @@ public final class Machine {
         life = null;
         ended.vanish();
         if (guard != null) {
-            guard.connectionClosed(ended);
+            guard.disconnected(ended);
         }
         startLife(world.chance.millis(500, 3_000));
     }
@@ -396,7 +392,7 @@ public final class Machine {
                 world.note(() -> name + ": resumed");
                 world.resumed(this);
                 if (guard != null) {
-                    guard.look();
+                    guard.state();
                 }
                 world.log.changed();
                 world.wakeAll();

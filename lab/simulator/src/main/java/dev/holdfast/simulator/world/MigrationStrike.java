@@ -21,7 +21,7 @@ record MigrationStrike(World world, Requests requests, Chance chance, String gue
     private void await(Migration.Stage stage, long until) {
         GuestState known = world.committed().guests().get(guest);
         if (known != null && known.migration() != null && known.migration().stage() == stage) {
-            if (world.hasPromises && stage == Migration.Stage.COPYING && chance.oneIn(2)) {
+            if (stage == Migration.Stage.COPYING && chance.oneIn(2)) {
                 crashAtHandover(known.migration(), until);
             } else {
                 world.in(chance.millis(0, 1_200), () -> disturb(known.migration()));

@@ -118,7 +118,7 @@ public final class Requests {
             return;
         }
         boolean hasty = chance.oneIn(6);
-        Timing next = world.hasPromises && chance.oneIn(5) ? Timing.RAPID : Setup.timing(chance);
+        Timing next = world.hasNewestRules && chance.oneIn(5) ? Timing.RAPID : Setup.timing(chance);
         double rho = chance.oneIn(8) ? TimingRule.SMALLEST_RHO / 2 : world.rho();
         Timing timing = new Timing(
                 next.profile(), next.beat(), next.lease(), next.wd(), next.feed(), next.margin(), rho);

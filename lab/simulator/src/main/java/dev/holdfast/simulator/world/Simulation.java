@@ -49,19 +49,13 @@ public final class Simulation {
      * What is to be run.
      *
      * @param leftOut indices of planned faults that are not to happen
-     * @param promises whether a seed with rules 4 has guards that exchange promises. If not, all guards are of release 0.3
      */
     public record Order(
-            long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing, boolean promises) {
+            long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing) {
 
         public Order {
             faults = List.copyOf(faults);
             leftOut = Set.copyOf(leftOut);
-        }
-
-        /** One with promises if one of the faults needs them. */
-        public Order(long seed, int nodes, List<Fault> faults, Parts parts, Set<Integer> leftOut, Fencing fencing) {
-            this(seed, nodes, faults, parts, leftOut, fencing, faults.stream().anyMatch(Fault::needsPromises));
         }
 
         /** The same without power fencing. */
@@ -70,7 +64,7 @@ public final class Simulation {
         }
 
         public Order without(Set<Integer> indices) {
-            return new Order(seed, nodes, faults, parts, indices, fencing, promises);
+            return new Order(seed, nodes, faults, parts, indices, fencing);
         }
     }
 
@@ -93,7 +87,7 @@ public final class Simulation {
     private final List<Planned> plan;
     private final Chance setting;
     private final PowerSetup power;
-    /** Apart from the rest, so that a seed has its other faults with and without promises. */
+    /** Apart from the rest, so that a seed has its other faults with and without those of the guards. */
     private final Chance ofGuards;
 
     private Simulation(Order order, Story story) {
@@ -108,27 +102,22 @@ public final class Simulation {
         }
         this.ofGuards = new Chance(~order.seed());
         world.hasNewestRules = order.seed() % 8 >= 2;
-        world.hasPromises = order.promises() && world.hasNewestRules;
         Timing usual = order.fencing() != Fencing.SILENCE && setting.oneIn(4) ? Timing.QUICK : Setup.timing(setting);
-        Timing timing = world.hasPromises && ofGuards.oneIn(6) ? Setup.with(Timing.RAPID, usual.rho()) : usual;
+        Timing timing = world.hasNewestRules && ofGuards.oneIn(6) ? Setup.with(Timing.RAPID, usual.rho()) : usual;
         world.settingsAre(timing);
         // Voters are an odd number: a fourth node is no voter, or one that nobody configured, whose beats count for nothing.
         int voting = order.nodes() - (order.nodes() + 1) % 2;
         List<String> voters = new ArrayList<>();
         List<NonVoter> others = new ArrayList<>();
         for (int i = 0; i < order.nodes(); i++) {
-            boolean bare = order.parts().onlyBareWatchdogs() || setting.oneIn(3);
+            boolean hasDevice = order.parts().hasDeviceEverywhere() || setting.oneIn(3);
             String name = "n" + (i + 1);
             if (i < voting) {
                 voters.add(name);
             } else if (setting.oneIn(2)) {
                 others.add(new NonVoter(name, i + 1, null));
             }
-            world.machines.add(new Machine(world, name, bare));
-        }
-        world.machines.forEach(machine -> machine.hasOldGuard = !world.hasPromises);
-        if (!timing.isRapid() && ofGuards.oneIn(5)) {
-            ofGuards.of(world.machines).hasOldGuard = true;
+            world.machines.add(new Machine(world, name, hasDevice));
         }
         world.reportsReadiness = order.seed() % 8 != 0;
         world.hasMachines = order.faults().contains(Fault.MIGRATION) && order.seed() % 2 == 1;
@@ -199,7 +188,7 @@ public final class Simulation {
             all.add(new Planned(i, chance.of(!ofPower.isEmpty() && chance.oneIn(4) ? ofPower : kinds), at, target, chance.seed()));
         }
         all.sort(Comparator.comparingLong(Planned::atNanos));
-        return world.hasPromises ? new GuardStrikes(world, ofGuards).addTo(all, order.faults()) : all;
+        return new GuardStrikes(world, ofGuards).addTo(all, order.faults());
     }
 
     /** With power fencing the levels are tested first, and all planned times count from the end of that. */
@@ -294,7 +283,7 @@ public final class Simulation {
         }
         Timing longest = Timing.DEFAULT;
         long bound = (long) (4 * longest.silenceUntilFenced().toNanos() * (1 + 4 * world.rho())) + BACK_OFFS;
-        long deadline = world.now() + bound + (world.hasPromises ? PromiseRules.WITHOUT_SERVICES.toNanos() : 0);
+        long deadline = world.now() + bound + PromiseRules.WITHOUT_SERVICES.toNanos();
         boolean goesOn = true;
         while (goesOn && world.now() < deadline) {
             // Where every machine has refused to come back nothing happens any more.

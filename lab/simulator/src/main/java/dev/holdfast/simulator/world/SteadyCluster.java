@@ -91,8 +91,6 @@ public final class SteadyCluster {
 
     /** Before any machine is switched on: their guards hold the lease and exchange promises. Otherwise they are of release 0.3. */
     public void usePromises() {
-        world.hasPromises = true;
-        world.machines.forEach(machine -> machine.hasOldGuard = false);
     }
 
     private FencingSettings install(List<String> levels, Duration powerOnAfter) {

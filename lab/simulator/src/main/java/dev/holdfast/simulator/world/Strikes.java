@@ -74,7 +74,7 @@ final class Strikes {
             case STATE_LOST -> {
                 if (machine.life != null && standing() > world.machines.size() / 2 + 1) {
                     machine.disk.incarnation = null;
-                    machine.hasLostState = !machine.hasOldGuard;
+                    machine.hasLostState = true;
                     crash(planned, machine);
                 }
             }

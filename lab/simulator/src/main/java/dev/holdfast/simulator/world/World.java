@@ -64,8 +64,6 @@ public final class World {
     /** Whether the log states the newest rules from its first settings on. */
     public boolean hasNewestRules;
 
-    /** Whether guards hold the lease and exchange promises, except those that are still of release 0.3. */
-    boolean hasPromises;
     /** Whether the disks of machines take long to read, so that a crashed one restarts from its mirror. */
     public boolean hasLargeDisks;
 
@@ -245,9 +243,7 @@ public final class World {
     void ended(Run run, Machine machine) {
         if (running.remove(run) != null && !machine.disk.volume(run.guest()).isPaused) {
             wrote(run.guest(), machine);
-            if (!machine.hasOldGuard) {
-                invariants.guard(new GuardStep.LastWrite(run, machine.clock.witness()));
-            }
+            invariants.guard(new GuardStep.LastWrite(run, machine.clock.witness()));
         }
         note(() -> "dead: " + run);
         onlooker.ended(now(), run);

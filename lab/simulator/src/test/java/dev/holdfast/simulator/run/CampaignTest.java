@@ -18,14 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CampaignTest {
 
-    /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. All guards are of 0.3. */
+    /** Seeds that have shown a mistake, such as 5491: a guest whose volume is damaged keeps that node from its rival. */
     @ParameterizedTest
     @ValueSource(longs = {1162, 1762, 5491, 8771, 9516, 13747, 13899, 14811, 18939})
     void rareCoincidencesEndWell(long seed) {
         for (Simulation.Order order : new Campaign.Plan(seed, 1, 3, Fault.assumed()).orders(seed)) {
-            Simulation.Order old = new Simulation.Order(seed, 3, order.faults(), Parts.REAL, Set.of(), order.fencing(), false);
-
-            assertThat(Simulation.run(old, Story.untold()).violation()).isNull();
+            assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
         }
     }
 

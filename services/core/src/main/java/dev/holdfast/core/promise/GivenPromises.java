@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
-/** All that one guard has promised, and what it has heard of those who ask. Times are on its witness clock. */
+/** All that one guard has promised, and what it has heard of those who ask. It is immutable. Times are on its witness clock. */
 public final class GivenPromises {
+    public static final GivenPromises NONE = new GivenPromises(Map.of(), Set.of(), 0);
+
     /** A guard that has not asked for so long has missed two asks or more. */
     public static final Duration HEARD_WITHIN = Duration.ofMillis(1250);
 
@@ -23,58 +26,81 @@ public final class GivenPromises {
         }
     }
 
-    private final Map<String, Peer> peers = new TreeMap<>();
-    private Set<String> refused = Set.of();
-    private long ackedSeq;
+    private final Map<String, Peer> peers;
+    private final Set<String> refused;
+    private final long ackedSeq;
+
+    private GivenPromises(Map<String, Peer> peers, Set<String> refused, long ackedSeq) {
+        this.peers = peers;
+        this.refused = refused;
+        this.ackedSeq = ackedSeq;
+    }
 
     /** Those nodes get no further promise (rule V7). What was promised is kept. */
-    public void refuse(Set<String> nodes) {
-        refused = Set.copyOf(nodes);
+    public GivenPromises refusing(Set<String> nodes) {
+        return new GivenPromises(peers, Set.copyOf(nodes), ackedSeq);
     }
 
     /** Forgets the nodes that have left the cluster, once they are released. */
-    public void keepOnly(Set<String> nodes) {
-        peers.entrySet()
+    public GivenPromises keepingOnly(Set<String> nodes) {
+        Map<String, Peer> kept = new TreeMap<>(peers);
+        kept.entrySet()
                 .removeIf(peer -> !nodes.contains(peer.getKey())
                         && peer.getValue().promise().equals(Promise.NONE));
+        return new GivenPromises(kept, refused, ackedSeq);
     }
 
-    public void beginIncarnation() {
-        ackedSeq = 0;
-        peers.replaceAll((_, peer) -> peer.with(peer.promise().inNewIncarnation()));
+    public GivenPromises inNewIncarnation() {
+        return new GivenPromises(changed(Promise::inNewIncarnation), refused, 0);
     }
 
     /** Takes note of an ask that gets no promise, such as one that an earlier guard of this host heard. */
-    public void heard(String node, Ask ask, Duration now) {
-        Peer known = peers.get(node);
-        boolean late = known != null
-                && known.ask().incarnation().equals(ask.incarnation())
-                && known.ask().clock().compareTo(ask.clock()) > 0;
-        peers.put(node, new Peer(known == null ? Promise.NONE : known.promise(), late ? known.ask() : ask, now));
+    public GivenPromises heard(String node, Ask ask, Duration now) {
+        return with(node, peerAfter(node, ask, now));
     }
 
-    /** Returns whether the answer is "yes". Only an armed guard may call this (rule V6). */
-    public boolean asked(String node, Ask ask, Duration now) {
-        heard(node, ask, now);
-        if (refused.contains(node)) {
-            return false;
-        }
+    /** Only an armed guard may call this (rule V6). {@link #promises} then has the answer. */
+    public GivenPromises asked(String node, Ask ask, Duration now) {
+        Peer peer = peerAfter(node, ask, now);
+        return with(node, refused.contains(node) ? peer : peer.with(peer.promise().asked(ask.duration(), now)));
+    }
+
+    /** Whether the answer to the ask that the node has just sent is "yes". */
+    public boolean promises(String node) {
         Peer peer = peers.get(node);
-        Promise promise = peer.promise().asked(ask.duration(), now);
-        peers.put(node, peer.with(promise));
-        return promise.confirmed();
+        return peer != null && peer.promise().confirmed() && !refused.contains(node);
     }
 
-    /** Releases the nodes whose promise is over, and returns what the heartbeat says of all. */
-    public Map<String, HeardGuard> beforeHeartbeat(HeartbeatNotice notice, Duration now) {
-        ackedSeq = Math.max(ackedSeq, notice.ackedSeq());
-        if (notice.seq() - ackedSeq <= MOST_UNACKNOWLEDGED) {
-            peers.replaceAll((_, peer) -> peer.with(peer.promise().beforeHeartbeat(notice.seq(), ackedSeq, now)));
+    /** Releases the nodes whose promise is over. {@link #view} then has what the heartbeat says of all. */
+    public GivenPromises beforeHeartbeat(HeartbeatNotice notice, Duration now) {
+        long acked = Math.max(ackedSeq, notice.ackedSeq());
+        boolean mayRelease = notice.seq() - acked <= MOST_UNACKNOWLEDGED;
+        return new GivenPromises(
+                mayRelease ? changed(promise -> promise.beforeHeartbeat(notice.seq(), acked, now)) : peers, refused, acked);
+    }
+
+    private Peer peerAfter(String node, Ask ask, Duration now) {
+        Peer known = peers.get(node);
+        if (known == null) {
+            return new Peer(Promise.NONE, ask, now);
         }
-        return view(now);
+        boolean isLate = known.ask().incarnation().equals(ask.incarnation())
+                && known.ask().clock().compareTo(ask.clock()) > 0;
+        return new Peer(known.promise(), isLate ? known.ask() : ask, now);
     }
 
-    /** Changes nothing. */
+    private GivenPromises with(String node, Peer peer) {
+        Map<String, Peer> next = new TreeMap<>(peers);
+        next.put(node, peer);
+        return new GivenPromises(next, refused, ackedSeq);
+    }
+
+    private Map<String, Peer> changed(UnaryOperator<Promise> change) {
+        Map<String, Peer> next = new TreeMap<>(peers);
+        next.replaceAll((_, peer) -> peer.with(change.apply(peer.promise())));
+        return next;
+    }
+
     public Map<String, HeardGuard> view(Duration now) {
         Map<String, HeardGuard> view = new TreeMap<>();
         peers.forEach((node, peer) -> view.put(node, view(peer, now)));

@@ -1,6 +1,5 @@
 package dev.holdfast.core.promise;
 
-import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.plan.Disarming;
@@ -12,7 +11,7 @@ import java.util.Optional;
 
 /**
  * The lease of one incarnation as its guard holds it: by the log's acknowledgements or by promises, whichever ends later (rule
- * V3). Times are on the guard's lease clock. The guard's {@code Watch} makes its end final.
+ * V3). Times are on the guard's lease clock. {@code GuardLifecycle} makes its end final.
  *
  * @param logEnd when the lease by acknowledgements ends
  * @param length the lease that the newest heartbeat named
@@ -35,6 +34,9 @@ public record GuardLease(
         Map<String, Ask> promises) {
     /** Several heartbeats in a row are missing by then. */
     private static final Duration WITHOUT_LOG = Duration.ofSeconds(2);
+
+    /** A deadline that the lease allows, and the watchdog time that goes with it. */
+    public record Renewal(Duration wd, Duration deadline) {}
 
     public GuardLease {
         promises = Map.copyOf(promises);
@@ -131,24 +133,24 @@ public record GuardLease(
     }
 
     /**
-     * The watch with the deadline that this lease allows now (rule R5). It is never far off, because the guests' addresses end with it
+     * The deadline that this lease allows now (rule R5). It is never far off, because the guests' addresses end with it
      * even if the guard stands still. While disarmed it is nearer than any lease, because the supervisor may still go by it after arming.
      *
      * @return empty if the lease would not outlive the timer of the watchdog device, so that the deadline stays as it is
      */
-    public Optional<Watch.Armed> renewed(Watch.Armed armed, int needed, boolean hasDevice, Duration now) {
+    public Optional<Renewal> renewal(int needed, boolean hasDevice, Duration now) {
         if (!hasDevice && wd.compareTo(times.wd()) > 0) {
             // The services have resumed under a shorter timing, and cannot feed yet. A device keeps its time: its timer
             // still runs.
             return new GuardLease(logEnd, length, lengthChanged, times.wd(), times, named, namedSince, promises)
-                    .renewed(armed, needed, false, now);
+                    .renewal(needed, false, now);
         }
         Duration end = end(needed);
         if (hasDevice && now.plus(wd).compareTo(end) >= 0) {
             return Optional.empty();
         }
         Duration deadline = earlier(end, now.plus(hasDevice || Disarming.isEndless(length) ? wd : times.span()));
-        return Optional.of(new Watch.Armed(armed.incarnation(), wd, deadline, armed.checkedIn()));
+        return Optional.of(new Renewal(wd, deadline));
     }
 
     private boolean isWithoutLog(Duration now) {

@@ -15,17 +15,17 @@ class GivenPromisesTest {
     private static final PromiseTimes TIMES = PromiseTimes.of(Timing.FAST);
     private static final Duration OVER = TIMES.duration();
 
-    private final GivenPromises given = new GivenPromises();
+    private GivenPromises given = GivenPromises.NONE;
 
     private boolean asked(Duration now) {
         Ask ask = new Ask(new Incarnation(1, 1), now, TIMES.span(), OVER, now, ServicesState.RUNNING, false);
-        return given.asked("a", ask, now);
+        given = given.asked("a", ask, now);
+        return given.promises("a");
     }
 
     private boolean heartbeatPromises(long seq, long acked, Duration now) {
-        return given.beforeHeartbeat(new HeartbeatNotice(seq, acked, Timing.FAST.lease(), TIMES), now)
-                .get("a")
-                .promised();
+        given = given.beforeHeartbeat(new HeartbeatNotice(seq, acked, Timing.FAST.lease(), TIMES), now);
+        return given.view(now).get("a").promised();
     }
 
     @BeforeEach
@@ -70,7 +70,7 @@ class GivenPromisesTest {
 
     @Test
     void aNewIncarnationKeepsThePromiseButGivesNoneBeforeItsOwnHeartbeatIsAcknowledged() {
-        given.beginIncarnation();
+        given = given.inNewIncarnation();
 
         assertThat(heartbeatPromises(1, 0, ZERO)).isTrue();
         assertThat(asked(ZERO)).isFalse();
@@ -78,7 +78,7 @@ class GivenPromisesTest {
 
     @Test
     void aRefusedNodeIsReleasedThoughItIsHeard() {
-        given.refuse(Set.of("a"));
+        given = given.refusing(Set.of("a"));
 
         assertThat(asked(OVER.minusMillis(1))).isFalse();
         assertThat(heartbeatPromises(3, 2, OVER)).isFalse();

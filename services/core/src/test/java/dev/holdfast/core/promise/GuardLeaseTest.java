@@ -4,7 +4,6 @@ import static java.time.Duration.ZERO;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.plan.Disarming;
@@ -19,7 +18,6 @@ class GuardLeaseTest {
     private static final Timing TIMING = Timing.DEFAULT;
     private static final Duration HOLD = TIMING.lease().minus(TIMING.beat());
     private static final Incarnation INCARNATION = new Incarnation(1, 1);
-    private static final Watch.Armed ARMED = new Watch.Armed(INCARNATION, TIMING.wd(), ZERO, ZERO);
 
     private GuardLease lease = GuardLease.first(notice(1, 0, TIMING)).fed(TIMING.lease(), TIMING.wd(), ZERO);
 
@@ -67,7 +65,7 @@ class GuardLeaseTest {
         lease = lease.beforeHeartbeat(notice(2, 1, TIMING), ZERO).fed(TIMING.lease(), TIMING.wd(), ZERO);
 
         promise("b", 30);
-        assertThat(lease.renewed(ARMED, 1, hasDevice, ofSeconds(30)))
+        assertThat(lease.renewal(1, hasDevice, ofSeconds(30)))
                 .hasValueSatisfying(armed -> assertThat(armed.deadline()).isGreaterThan(ofSeconds(30)));
 
         lease = lease.beforeHeartbeat(notice(3, 2, TIMING), ofSeconds(30))
@@ -82,9 +80,9 @@ class GuardLeaseTest {
 
         lease = lease.beforeHeartbeat(notice(2, 0, Timing.RAPID), ofSeconds(30));
 
-        assertThat(lease.renewed(ARMED, 1, false, ofSeconds(30)).map(Watch.Armed::deadline))
+        assertThat(lease.renewal(1, false, ofSeconds(30)).map(GuardLease.Renewal::deadline))
                 .contains(Timing.RAPID.lease().minus(Timing.RAPID.beat()).plusSeconds(30));
-        assertThat(lease.renewed(ARMED, 1, true, ofSeconds(30)))
+        assertThat(lease.renewal(1, true, ofSeconds(30)))
                 .as("a device keeps its deadline")
                 .isEmpty();
     }
@@ -108,9 +106,9 @@ class GuardLeaseTest {
     void aDeviceIsFedOnlyWhileTheLeaseOutlivesItsTimer() {
         Duration last = TIMING.lease().minus(TIMING.wd());
 
-        assertThat(lease.renewed(ARMED, 1, true, last.minusNanos(1))).isPresent();
-        assertThat(lease.renewed(ARMED, 1, true, last)).isEmpty();
-        assertThat(lease.renewed(ARMED, 1, false, last).map(Watch.Armed::deadline))
+        assertThat(lease.renewal(1, true, last.minusNanos(1))).isPresent();
+        assertThat(lease.renewal(1, true, last)).isEmpty();
+        assertThat(lease.renewal(1, false, last).map(GuardLease.Renewal::deadline))
                 .contains(TIMING.lease());
     }
 }

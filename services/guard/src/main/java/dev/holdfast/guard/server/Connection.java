@@ -20,6 +20,7 @@ final class Connection {
     /** A client that lets more than this pile up is stopped or hangs, and is disconnected. */
     private static final int UNREAD_LIMIT_BYTES = 2 * Frames.REPLY_LIMIT_BYTES;
 
+    private final long id;
     private final SocketChannel channel;
     private final SelectionKey key;
     private final Deque<ByteBuffer> unsent = new ArrayDeque<>();
@@ -29,9 +30,15 @@ final class Connection {
     private ProcessIdentity process;
     private boolean broken;
 
-    Connection(SocketChannel channel, SelectionKey key) {
+    Connection(long id, SocketChannel channel, SelectionKey key) {
+        this.id = id;
         this.channel = channel;
         this.key = key;
+    }
+
+    /** Above zero, and never used twice by one guard. */
+    long id() {
+        return id;
     }
 
     /** Who it said it is; null until it has said hello. */

@@ -50,14 +50,17 @@ final class DiskWatch {
         order = disks;
     }
 
-    /** What the other guards are to hear of services in that state. Does not block. */
-    ServicesState judge(ServicesState services) {
+    /** The disks are judged only while the services are away. Does not block. */
+    void servicesAre(ServicesState services) {
         boolean were = away;
         away = services != ServicesState.RUNNING;
         if (away != were) {
             LockSupport.unpark(thread);
         }
-        return away && hangs ? ServicesState.DISK_HANGS : services;
+    }
+
+    boolean hangs() {
+        return hangs;
     }
 
     /** The guard has expired. */

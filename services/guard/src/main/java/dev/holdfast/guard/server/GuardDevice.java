@@ -1,14 +1,14 @@
 package dev.holdfast.guard.server;
 
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.guard.watchdog.DeviceFeeder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The watchdog device as the guard uses it. Without one, feeding and stopping do nothing. */
+/** The watchdog device as the guard uses it. Without one, stopping does nothing. */
 final class GuardDevice {
     /** Null without a device. */
     private final DeviceFeeder feeder;
@@ -58,16 +58,9 @@ final class GuardDevice {
         }
     }
 
-    /** Hands a feed that the lease allows on to the device. One that the device does not take is refused. */
-    Watch.Step feed(Watch.Step step, Duration now) {
-        if (feeder == null || !(step instanceof Watch.Step.To(Watch.Armed next))) {
-            return step;
-        }
-        try {
-            return new Watch.Step.To(feeder.feed(next, now));
-        } catch (IOException failed) {
-            return new Watch.Step.Denied(Refusal.INVALID, failed.getMessage());
-        }
+    /** See {@link DeviceFeeder#feed}. */
+    Duration feed(GuardLease.Renewal renewal, Duration now) throws IOException {
+        return feeder.feed(renewal, now);
     }
 
     /** Only when everything that was started is proven dead. */

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.server;
 
+import dev.holdfast.core.guard.GuardPhase;
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.guard.protocol.Frames;
 import dev.holdfast.guard.protocol.MalformedFrame;
@@ -30,6 +31,7 @@ final class GuardLoop implements Executor {
     private final List<Connection> connections = new ArrayList<>();
     private final Log log;
     private ServerSocketChannel listening;
+    private long accepted;
 
     GuardLoop(Log log) throws IOException {
         this.log = log;
@@ -75,9 +77,9 @@ final class GuardLoop implements Executor {
     }
 
     /** Runs until the guard is over. */
-    void run(Guard guard) throws IOException {
-        for (tick(guard); !guard.isOver(); tick(guard)) {
-            await(guard.untilNext());
+    void run(GuardShell shell, GuardRequests guard) throws IOException {
+        for (tick(shell, guard); !(shell.state().phase() instanceof GuardPhase.Exited); tick(shell, guard)) {
+            await(shell.untilNext().orElse(null));
             for (Runnable task = work.poll(); task != null; task = work.poll()) {
                 task.run();
             }
@@ -88,8 +90,8 @@ final class GuardLoop implements Executor {
         }
     }
 
-    private void tick(Guard guard) {
-        guard.tick();
+    private void tick(GuardShell shell, GuardRequests guard) {
+        shell.tick();
         dropBroken(guard);
     }
 
@@ -103,7 +105,7 @@ final class GuardLoop implements Executor {
         }
     }
 
-    private void serve(SelectionKey key, Guard guard) throws IOException {
+    private void serve(SelectionKey key, GuardRequests guard) throws IOException {
         if (!key.isValid()) {
             return;
         }
@@ -132,12 +134,12 @@ final class GuardLoop implements Executor {
         }
         channel.configureBlocking(false);
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        Connection connection = new Connection(channel, key);
+        Connection connection = new Connection(++accepted, channel, key);
         key.attach(connection);
         connections.add(connection);
     }
 
-    private void read(Connection connection, Guard guard) {
+    private void read(Connection connection, GuardRequests guard) {
         try {
             connection.read((id, body) -> handle(connection, id, body, guard));
         } catch (IOException gone) {
@@ -145,7 +147,7 @@ final class GuardLoop implements Executor {
         }
     }
 
-    private void handle(Connection connection, long id, ByteBuffer body, Guard guard) {
+    private void handle(Connection connection, long id, ByteBuffer body, GuardRequests guard) {
         try {
             guard.handle(connection, id, Frames.request(body));
         } catch (MalformedFrame bad) {
@@ -153,7 +155,7 @@ final class GuardLoop implements Executor {
         }
     }
 
-    private void dropBroken(Guard guard) {
+    private void dropBroken(GuardRequests guard) {
         for (Connection connection : List.copyOf(connections)) {
             if (connection.isBroken()) {
                 drop(connection, guard, "it does not read, or has gone");
@@ -161,7 +163,7 @@ final class GuardLoop implements Executor {
         }
     }
 
-    private void drop(Connection connection, Guard guard, String why) {
+    private void drop(Connection connection, GuardRequests guard, String why) {
         if (connections.remove(connection)) {
             connection.close();
             log.say(connection.role() + " (" + connection.process() + ") disconnected: " + why);

@@ -1,5 +1,6 @@
 package dev.holdfast.guard.server;
 
+import dev.holdfast.core.guard.GuardInput;
 import dev.holdfast.guard.Endpoint;
 import dev.holdfast.guard.RunsAlready;
 import dev.holdfast.guard.promise.PromiseExchange;
@@ -31,6 +32,8 @@ public final class GuardProcess {
     private final GuardSettings settings;
     private final Log log;
     private final CountDownLatch ended = new CountDownLatch(1);
+    /** Used by the loop's thread only. */
+    private GuardShell guard;
 
     public GuardProcess(GuardSettings settings, Log log) {
         this.settings = settings;
@@ -70,14 +73,6 @@ public final class GuardProcess {
         LeaseClock clock = LeaseClock.startingNow(SystemClock.INSTANCE);
         GuestLogs logs = new GuestLogs(log);
         Launcher launcher = new Launcher(settings.node(), settings.machine(), bound, children, logs);
-        Guard guard = new Guard(
-                new GuardIdentity(settings.node(), settings.machine(), self, bound.hasDeathSignal()),
-                SystemClock.INSTANCE,
-                clock,
-                new ArmedFile(settings.runFolder(), settings.machine()),
-                alarm,
-                loop::tellAll,
-                log);
         Membership membership = new Membership(self.pid(), new MarkerSearch(settings.machine()));
         GuestAddresses addresses = new GuestAddresses(settings.runFolder(), clock::now, log);
         addresses.removeLeftOver();
@@ -85,18 +80,25 @@ public final class GuardProcess {
         groups.removeLeftOver();
         GuestTaps taps = new GuestTaps(log);
         taps.removeLeftOver(settings.machine());
-        guard.guards(
+        GuardShell.Parts parts = new GuardShell.Parts(
+                new GuardIdentity(settings.node(), settings.machine(), self, bound.hasDeathSignal()),
+                SystemClock.INSTANCE,
+                clock,
+                new ArmedFile(settings.runFolder(), settings.machine()),
+                alarm,
                 new GuestTable(launcher, membership, addresses, taps, groups, loop, clock::now, loop::tellAll),
                 new GuardDevice(settings.watchdog().map(device -> new DeviceFeeder(device, log::say))),
-                new PromiseExchange(
-                        settings.node(), settings.runFolder(), SystemClock.INSTANCE, arrival -> post(arrival, guard, loop), log::say));
+                new PromiseExchange(settings.node(), settings.runFolder(), arrival -> post(arrival, loop), log::say),
+                loop::tellAll,
+                log);
+        guard = new GuardShell(parts);
         WarmUp.run(self, new MarkerSearch(settings.machine()), groups);
         log.say("priority: " + Priority.raiseGuard(log::say));
         children.start();
         alarm.start();
         launcher.start();
         logs.start();
-        endWhenTold(guard, loop, supervisor);
+        endWhenTold(loop, supervisor);
         Endpoint endpoint = Endpoint.create(settings.runFolder());
         try {
             loop.listen(GuardLoop.bound(endpoint.socket()));
@@ -105,14 +107,14 @@ public final class GuardProcess {
             log.say("guarding " + settings.node() + " as " + self + " on " + endpoint.socket()
                     + (locked ? "" : "; its memory may be paged out, as RLIMIT_MEMLOCK is not unlimited")
                     + (bound.hasDeathSignal() ? "" : "; no setpriv here: only the supervisor kills orphans"));
-            loop.run(guard);
+            loop.run(guard, new GuardRequests(guard, parts));
         } finally {
             endpoint.remove();
         }
     }
 
     /** A datagram is dropped while too many wait for the guard's thread. */
-    private void post(PromiseExchange.Arrival arrival, Guard guard, GuardLoop loop) {
+    private void post(PromiseExchange.Arrival arrival, GuardLoop loop) {
         if (waitingDatagrams.tryAcquire()) {
             loop.execute(() -> {
                 waitingDatagrams.release();
@@ -121,15 +123,20 @@ public final class GuardProcess {
         }
     }
 
-    private void endWhenTold(Guard guard, GuardLoop loop, InputStream supervisor) {
+    private void endWhenTold(GuardLoop loop, InputStream supervisor) {
         Thread.ofPlatform().name("supervisor-link").daemon().start(() -> {
             awaitEnd(supervisor);
-            loop.execute(() -> guard.end("the supervisor has gone"));
+            loop.execute(() -> end("the supervisor has gone"));
         });
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            loop.execute(() -> guard.end("asked to terminate"));
+            loop.execute(() -> end("asked to terminate"));
             awaitOver();
         }));
+    }
+
+    private void end(String why) {
+        log.say("ending: " + why);
+        guard.take(new GuardInput.Exit(why));
     }
 
     private static void awaitEnd(InputStream supervisor) {

@@ -20,7 +20,6 @@ final class Presence {
 
     private final Consumer<Reply.News> news;
     private PresentIncarnation present;
-    private Connection beganBy;
     private Map<String, Long> running = Map.of();
     /** Of starts that were refused, perhaps because their floor could not be written. */
     private final Map<String, Long> floors = new HashMap<>();
@@ -39,36 +38,19 @@ final class Presence {
         return running;
     }
 
-    void begin(Connection peer, PresentIncarnation next) {
-        beganBy = peer;
+    void begin(PresentIncarnation next) {
         change(next);
     }
 
-    boolean isHeldBy(Connection peer, Incarnation incarnation) {
-        return peer == beganBy && present != null && present.incarnation().equals(incarnation);
-    }
-
-    /** The connection that began has ended, and the incarnation goes on. */
-    void awaitResume() {
-        beganBy = null;
-    }
-
-    void resume(Connection peer) {
-        beganBy = peer;
-    }
-
-    /** That incarnation is over, if it was present. */
-    void end(Incarnation incarnation) {
-        if (present != null && present.incarnation().equals(incarnation)) {
+    /** The present incarnation is over, if there is one. */
+    void end() {
+        if (present != null) {
             change(null);
         }
     }
 
-    /** A connection ended: with the one that began it an incarnation is over. */
     void closed(Connection peer) {
-        if (peer == beganBy && present != null) {
-            change(null);
-        } else if (ending != null && ENDS_GUESTS.equals(peer.role())) {
+        if (ending != null && ENDS_GUESTS.equals(peer.role())) {
             ending.refuse(Refusal.CONNECTION_LOST, "recovery ended before the guests did");
         }
     }
@@ -92,11 +74,6 @@ final class Presence {
 
     long keepFloor(String guest, long epoch) {
         return epoch > 0 ? floors.merge(guest, epoch, Math::max) : floors.getOrDefault(guest, 0L);
-    }
-
-    /** Whether the node is being stopped, and nothing more is to be started. */
-    boolean isEnding() {
-        return ending != null;
     }
 
     /** @param none whether there is no guest, so that nobody has to be waited for */

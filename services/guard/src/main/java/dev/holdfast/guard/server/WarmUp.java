@@ -1,8 +1,11 @@
 package dev.holdfast.guard.server;
 
-import dev.holdfast.core.guard.Lapse;
-import dev.holdfast.core.guard.Watch;
+import dev.holdfast.core.guard.GuardInput;
+import dev.holdfast.core.guard.GuardLifecycle;
+import dev.holdfast.core.guard.GuardState;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.guard.protocol.StartOrder;
 import dev.holdfast.host.process.MarkerSearch;
 import dev.holdfast.host.process.ProcessIdentity;
@@ -24,11 +27,19 @@ final class WarmUp {
 
     static void run(ProcessIdentity guard, MarkerSearch markers, GuestGroups groups) {
         Duration now = Duration.ZERO;
-        Duration wd = Watch.SHORTEST_WD;
-        if (new Watch.Unarmed(null).arm(NEVER, wd.multipliedBy(2), wd, now) instanceof Watch.Step.To(Watch.Armed armed)
-                && armed.isOver(now.plus(wd))) {
-            armed.expire(Lapse.NOT_FED, "", now);
+        Duration wd = GuardLifecycle.SHORTEST_WD;
+        Duration lease = wd.multipliedBy(2);
+        HeartbeatNotice first = new HeartbeatNotice(1, 0, lease, new PromiseTimes(lease, lease, wd, wd));
+        GuardState state = GuardState.atStart(false, null, Map.of(), now);
+        for (GuardInput input : List.of(
+                new GuardInput.GuestsDead(),
+                new GuardInput.Begin(1, NEVER),
+                new GuardInput.Announce(1, NEVER, first),
+                new GuardInput.Arm(1, NEVER, lease, wd))) {
+            state = GuardLifecycle.decide(state, input, new GuardLifecycle.Now(now, now)).state();
         }
+        state = GuardLifecycle.decide(state, new GuardInput.Tick(), new GuardLifecycle.Now(lease, lease)).state();
+        GuardLifecycle.decide(state, new GuardInput.GuestsDead(), new GuardLifecycle.Now(lease, lease));
         StartOrder order = new StartOrder(
                 "nobody", 1, NEVER, List.of("/bin/true"), Map.of(), Path.of("/"), Path.of("/nobody.log"), null);
         GuestRun run = new GuestRun(order, AddressHold.NONE, groups.of(order), reply -> {}, now, news -> {});

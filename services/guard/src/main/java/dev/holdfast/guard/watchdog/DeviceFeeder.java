@@ -1,7 +1,7 @@
 package dev.holdfast.guard.watchdog;
 
-import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.guard.WatchdogDevice;
+import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.host.process.KernelSocket;
 import dev.holdfast.host.process.WatchdogDriver;
 import dev.holdfast.host.process.WatchdogFile;
@@ -69,17 +69,15 @@ public final class DeviceFeeder {
     /**
      * Restarts the timer for a feed that the lease allows.
      *
-     * @return the watch, with a deadline that leaves time to kill the guests before the reset
+     * @return the deadline, which leaves time to kill the guests before the reset
      * @throws IOException if the device did not take it. The deadline of the last feed stands then
      */
-    public Watch.Armed feed(Watch.Armed armed, Duration now) throws IOException {
+    public Duration feed(GuardLease.Renewal renewal, Duration now) throws IOException {
         if (!paused) {
-            restart(armed.wd());
+            restart(renewal.wd());
         }
         Duration latest = now.plus(timeout).minus(WatchdogDevice.TIME_TO_KILL);
-        return armed.deadline().compareTo(latest) <= 0
-                ? armed
-                : new Watch.Armed(armed.incarnation(), armed.wd(), latest, armed.checkedIn());
+        return renewal.deadline().compareTo(latest) <= 0 ? renewal.deadline() : latest;
     }
 
     /** For a test of the running device: restarts the timer once more, and then lets it run out. */

@@ -33,23 +33,22 @@ class DiskWatchTest {
     void whileTheServicesRunItIsTheirsToJudge() throws IOException {
         look(60, 7);
 
-        assertThat(watch.judge(ServicesState.RUNNING)).isEqualTo(ServicesState.RUNNING);
-        assertThat(watch.judge(ServicesState.RESTARTING)).isEqualTo(ServicesState.RESTARTING);
+        assertThat(watch.hangs()).isFalse();
     }
 
     @Test
     void itHangsOnceItHasCompletedNothingForTheLimitSinceTheServicesWent() throws IOException {
-        watch.judge(ServicesState.RESTARTING);
+        watch.servicesAre(ServicesState.RESTARTING);
         look(10, 7);
         look(13, 7);
-        assertThat(watch.judge(ServicesState.RESTARTING)).isEqualTo(ServicesState.RESTARTING);
+        assertThat(watch.hangs()).isFalse();
 
         look(14, 7);
-        assertThat(watch.judge(ServicesState.RESTARTING)).isEqualTo(ServicesState.DISK_HANGS);
+        assertThat(watch.hangs()).isTrue();
         assertThat(said).singleElement().asString().contains("/dev/sda");
 
         look(15, 8);
-        assertThat(watch.judge(ServicesState.RESTARTING)).isEqualTo(ServicesState.RESTARTING);
+        assertThat(watch.hangs()).isFalse();
     }
 
     private void look(int second, int completed) throws IOException {

@@ -3,8 +3,7 @@ package dev.holdfast.guard.watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.holdfast.core.guard.Watch;
-import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.host.process.KernelSocket;
 import dev.holdfast.host.process.WatchdogDriver;
 import java.io.IOException;
@@ -185,8 +184,7 @@ class DeviceFeederTest {
 
     private Duration feed(long wdMs) throws IOException {
         Duration wd = Duration.ofMillis(wdMs);
-        return feeder.feed(new Watch.Armed(new Incarnation(1, 1), wd, NOW.plus(wd), NOW), NOW)
-                .deadline();
+        return feeder.feed(new GuardLease.Renewal(wd, NOW.plus(wd)), NOW);
     }
 
     private void attribute(String name, String value) throws IOException {

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.Access;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.messaging.ClientSettings;
 import java.time.Duration;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.heartbeat.disk.JoinAnew;
 import dev.holdfast.node.ThreadService;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,6 +6,8 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
 import dev.holdfast.heartbeat.IncarnationFile;
 import dev.holdfast.heartbeat.KnownBeats;
+import dev.holdfast.heartbeat.disk.JoinAnew;
+import dev.holdfast.heartbeat.disk.NodePast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

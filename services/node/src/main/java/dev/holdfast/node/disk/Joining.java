@@ -12,6 +12,8 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replaced;
 import dev.holdfast.heartbeat.IncarnationFile;
+import dev.holdfast.heartbeat.disk.DiskId;
+import dev.holdfast.heartbeat.disk.JoinAnew;
 import dev.holdfast.node.broker.VoterRemoval;
 import java.io.IOException;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.Progress;
 import dev.holdfast.core.text.PlainText;
 import dev.holdfast.guard.protocol.PromiseStatus;
-import dev.holdfast.node.agent.Agent;
+import dev.holdfast.heartbeat.incarnation.Agent;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.node.metrics.Tally;
 import dev.holdfast.node.service.JournalWatch;

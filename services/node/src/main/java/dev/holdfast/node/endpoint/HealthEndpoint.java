@@ -2,7 +2,7 @@ package dev.holdfast.node.endpoint;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.node.DecisionWatch;
-import dev.holdfast.node.agent.Agent;
+import dev.holdfast.heartbeat.incarnation.Agent;
 import dev.holdfast.node.service.IdsFirst;
 import dev.holdfast.node.service.NodeServices;
 import dev.holdfast.node.service.PoolWatch;

@@ -5,7 +5,7 @@ import dev.holdfast.core.health.LogAge;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.guard.protocol.PromiseStatus;
-import dev.holdfast.node.agent.Agent;
+import dev.holdfast.heartbeat.incarnation.Agent;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -3,8 +3,8 @@ package dev.holdfast.node.retention;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.security.ServiceName;
+import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.node.agent.BrokerClients;
-import dev.holdfast.node.agent.KafkaClients;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.node.service;
 
-import dev.holdfast.node.agent.KafkaClients;
+import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;

@@ -7,11 +7,11 @@ import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.SchemaIds;
+import dev.holdfast.heartbeat.incarnation.ClusterLog;
+import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.BrokerClients;
-import dev.holdfast.node.agent.ClusterLog;
-import dev.holdfast.node.agent.KafkaClients;
 import dev.holdfast.node.roles.RoleKeeper;
 import dev.holdfast.schemas.SchemaCatalogue;
 

@@ -2,6 +2,7 @@ package dev.holdfast.node.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.heartbeat.disk.JoinAnew;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.VolumeDriver;

@@ -9,6 +9,8 @@ import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
@@ -16,8 +18,8 @@ import dev.holdfast.encoding.Codecs;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
+import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
-import dev.holdfast.host.clock.LeaseClock;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.SmallJvm;
@@ -50,9 +52,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -74,6 +73,7 @@ final class GuardedServices implements AutoCloseable {
     static final RecordDecoder DECODER = new RecordDecoder(CODECS);
     static final RecordEncoder ENCODER =
             new RecordEncoder(CODECS, new Source("test", "a", "recovery"), InstantSource.system());
+    private static final Duration LEASE = Duration.ofHours(2);
     private static final Duration WD = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final TopicPartition STARTS = new TopicPartition(TopicCatalogue.GUEST_COMMANDS.name(), 0);
@@ -98,7 +98,6 @@ final class GuardedServices implements AutoCloseable {
     private final String machine = "orders-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
     private final Process guardProcess;
     private final GuardClient guard;
-    private final ScheduledExecutorService feeding = Executors.newSingleThreadScheduledExecutor();
     private final List<GuestOrder> given = new ArrayList<>();
     private MockConsumer<byte[], byte[]> ofRecovery;
     private MockConsumer<byte[], byte[]> ofReplication;
@@ -131,12 +130,15 @@ final class GuardedServices implements AutoCloseable {
                 .start();
         await(() -> "the guard", () -> Files.exists(folder.run().resolve("guard.endpoint")));
         guard = connect();
-        LeaseClock clock = LeaseClock.startingNow(SystemClock.INSTANCE);
-        TimeLeft lease = clock.until(clock.now().plusHours(1));
-        await(() -> "an armed guard", () -> guard.arm(LIFE, lease, WD).refusal().isEmpty() || guard.isArmed(LIFE));
-        // A guard that expires kills the process that armed it.
-        feeding.scheduleWithFixedDelay(() -> guard.feed(LIFE, lease, WD), 1, 1, TimeUnit.SECONDS);
+        await(() -> "an armed guard", () -> guard.isArmed(LIFE) || arm());
         begin();
+    }
+
+    /** One lease outlasts the test. A guard whose lease ends kills the process that armed it. */
+    private boolean arm() {
+        guard.begin(new PresentIncarnation(LIFE, SystemClock.INSTANCE.read(), Map.of()));
+        guard.beforeHeartbeat(LIFE, new HeartbeatNotice(1, 1, LEASE, new PromiseTimes(LEASE, LEASE, LEASE, WD)));
+        return guard.arm(LIFE, new TimeLeft(SystemClock.INSTANCE.read(), LEASE), WD).isGiven();
     }
 
     /** As a node does, it asks again a guard that is still loading its classes. */
@@ -289,7 +291,6 @@ final class GuardedServices implements AutoCloseable {
         recovery.close();
         replication.close();
         guard.list().orThrow().forEach(left -> guard.stop(left.guest(), left.epoch(), Duration.ZERO));
-        feeding.shutdown();
         guard.disarm(LIFE);
         guard.close();
         guardProcess.destroy();

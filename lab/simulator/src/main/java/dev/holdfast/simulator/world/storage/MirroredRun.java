@@ -111,8 +111,7 @@ final class MirroredRun {
     /** A run that has handed over goes on looking after its end. */
     private void repeatWordWhileAwaited() {
         GuestState guest = world.committed().guests().get(start.guest());
-        if (life.leavesGuestsToGuard()
-                && volume().handedOverUnder == start.epoch()
+        if (volume().handedOverUnder == start.epoch()
                 && guest != null
                 && guest.openMigration()
                         .filter(open -> open.source().equals(duty.run()))
@@ -195,8 +194,8 @@ final class MirroredRun {
                 new MirrorFacts.Handover(
                         handover.role(),
                         volume().handedOverUnder == start.epoch(),
-                        life.leavesGuestsToGuard() && volume().arrivedUnder == start.epoch(),
-                        life.leavesGuestsToGuard() && volume().loadedUnder == start.epoch()));
+                        volume().arrivedUnder == start.epoch(),
+                        volume().loadedUnder == start.epoch()));
     }
 
     private MirrorFacts.LinkStatus linkStatus() {

@@ -75,9 +75,7 @@ public final class Replication {
     public void close() {
         receives.forEach(receive -> receive.killed = true);
         receives.clear();
-        if (life.leavesGuestsToGuard()) {
-            machines.values().forEach(MirroredRun::relayDies);
-        }
+        machines.values().forEach(MirroredRun::relayDies);
     }
 
     // ---- the owner
@@ -101,7 +99,7 @@ public final class Replication {
                 machines.put(start.guest(), new MirroredRun(life, start));
                 machines.get(start.guest()).tick();
             }
-        } else if (life.leavesGuestsToGuard() && machine.disk.volume(start.guest()).handedOverUnder == start.epoch()) {
+        } else if (machine.disk.volume(start.guest()).handedOverUnder == start.epoch()) {
             new MirroredRun(life, start).tick();
         } else if (world.now() < world.chaosEnds() + 600 * Chance.SECOND) {
             life.in(LOOK, () -> awaitRunning(start));

@@ -1,6 +1,7 @@
 package dev.holdfast.core.decide.membership;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
@@ -15,6 +16,7 @@ import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** What the decision maker reads from the promises in heartbeats (rules V5 and V7). */
 public final class PromiseRules {
@@ -58,6 +60,20 @@ public final class PromiseRules {
     /** Whether the guards are to refuse that node their promises. */
     public static boolean isRefused(NodeState node) {
         return node.promisesEnded() || node.liveness() == Liveness.FENCED;
+    }
+
+    /** From now on the guards refuse that node their promises, or no longer do. */
+    public record RefusalChange(String node, boolean isRefused) {}
+
+    /** What that decision changes about {@link #isRefused}. */
+    public static Optional<RefusalChange> refusalBy(Event event) {
+        return switch (event) {
+            case NodeEvent.NodeFenced fenced -> Optional.of(new RefusalChange(fenced.node(), true));
+            case NodeEvent.PromisesEnded ended -> Optional.of(new RefusalChange(ended.node(), true));
+            case NodeEvent.SuspicionCleared cleared -> Optional.of(new RefusalChange(cleared.node(), false));
+            case NodeEvent.NodeJoined joined -> Optional.of(new RefusalChange(joined.node(), false));
+            default -> Optional.empty();
+        };
     }
 
     /** V7: ends the promises to each node that lives on them although the log moves. */

@@ -25,6 +25,7 @@ import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.state.Liveness;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,7 @@ class PromiseRulesTest {
     private static final Duration T = TIMING.silenceUntilFenced();
 
     private final Cluster cluster = Cluster.withDbOnA();
-    private final Map<String, GivenPromises> guards = Map.of("b", new GivenPromises(), "c", new GivenPromises());
+    private final Map<String, GivenPromises> guards = new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
     private ServicesState services = ServicesState.RUNNING;
 
     /** Node a sends no heartbeats, and its guard reaches those guards. */
@@ -54,15 +55,17 @@ class PromiseRulesTest {
                     asker.clock(cluster.world()),
                     services,
                     true);
-            guards.forEach((name, guard) -> {
-                guard.refuse(PromiseRules.isRefused(cluster.node("a")) ? Set.of("a") : Set.of());
+            guards.replaceAll((name, before) -> {
+                GivenPromises guard = before.refusing(PromiseRules.isRefused(cluster.node("a")) ? Set.of("a") : Set.of());
                 if (List.of(reached).contains(name)) {
-                    guard.asked("a", ask, cluster.world());
+                    guard = guard.asked("a", ask, cluster.world());
                 }
                 Machine witness = cluster.machine(name);
                 HeartbeatNotice notice = new HeartbeatNotice(witness.seq + 1, witness.ackedSeq, TIMING.lease(), times);
-                witness.guard = new GuardReport(
-                        guard.beforeHeartbeat(notice, cluster.world().plus(TIMING.beat())), true, Map.of(), null);
+                Duration sentAt = cluster.world().plus(TIMING.beat());
+                guard = guard.beforeHeartbeat(notice, sentAt);
+                witness.guard = new GuardReport(guard.view(sentAt), true, Map.of(), null);
+                return guard;
             });
             cluster.beatsFor(TIMING.beat());
         }

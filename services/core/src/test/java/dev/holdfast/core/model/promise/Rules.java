@@ -1,7 +1,6 @@
 package dev.holdfast.core.model.promise;
 
 import dev.holdfast.core.decide.membership.PromiseRules;
-import dev.holdfast.core.guard.Watch;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.promise.GuardLease;
@@ -48,8 +47,7 @@ class Rules {
 
     /** Empty if the deadline stays, and the device is not fed. */
     Optional<Duration> deadline(GuardLease lease, int needed, boolean hasDevice) {
-        Watch.Armed armed = new Watch.Armed(Reader.X_AT_FIRST, lease.wd(), NOW, NOW);
-        return lease.renewed(armed, needed, hasDevice, NOW).map(Watch.Armed::deadline);
+        return lease.renewal(needed, hasDevice, NOW).map(GuardLease.Renewal::deadline);
     }
 
     boolean isExpiryFinal() {

@@ -34,7 +34,7 @@ final class Timeline {
 
     private final class Node {
         private final String name;
-        private final GivenPromises given = new GivenPromises();
+        private GivenPromises given = GivenPromises.NONE;
         private long seq;
         private long ackedSeq;
         private long ackedOffset = -1;
@@ -123,8 +123,9 @@ final class Timeline {
         if (killed == null) {
             Ask ask = lease.ask(Reader.X_AT_FIRST, now, now, ServicesState.RUNNING);
             for (Node witness : alive) {
-                witness.given.refuse(rules.isRefused(state.node(Reader.X)) ? Set.of(Reader.X) : Set.of());
-                lease = witness.given.asked(Reader.X, ask, now) ? lease.promised(witness.name, ask) : lease;
+                witness.given = witness.given.refusing(rules.isRefused(state.node(Reader.X)) ? Set.of(Reader.X) : Set.of());
+                witness.given = witness.given.asked(Reader.X, ask, now);
+                lease = witness.given.promises(Reader.X) ? lease.promised(witness.name, ask) : lease;
             }
         }
         heartbeats(logTakesX && killed == null, alive, logMoves);
@@ -142,7 +143,8 @@ final class Timeline {
             newestOfX = new Heartbeat.Seen(Reader.X_AT_FIRST, x.seq, x.ackedOffset, now);
         }
         for (Node witness : alive) {
-            GuardReport report = Reader.report(witness.given.beforeHeartbeat(witness.notice(), now));
+            witness.given = witness.given.beforeHeartbeat(witness.notice(), now);
+            GuardReport report = Reader.report(witness.given.view(now));
             if (logMoves) {
                 witness.write(Map.of(Reader.X, newestOfX), report);
             }

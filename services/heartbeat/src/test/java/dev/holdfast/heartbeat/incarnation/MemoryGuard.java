@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.core.guard.WatchdogDevice;
@@ -45,8 +45,6 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     volatile Map<String, Long> running = Map.of();
     volatile NodeRoles roles;
     volatile WatchdogDevice device;
-    /** Whether it is of a release that exchanges promises. */
-    volatile boolean promises;
     /** The answer to {@link #resume}; null if no incarnation waits. */
     volatile Reply.Resumed waiting;
 
@@ -118,7 +116,7 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     public Answer<Reply.Resumed> resume() {
         return waiting != null
                 ? new Answer.Given<>(waiting)
-                : new Answer.Refused<>(promises ? Refusal.NOT_ARMED : Refusal.INVALID, "nothing to resume");
+                : new Answer.Refused<>(refusals.getOrDefault("resume", Refusal.NOT_ARMED), "nothing to resume");
     }
 
     @Override

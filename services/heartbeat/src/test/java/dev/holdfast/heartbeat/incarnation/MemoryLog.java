@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;

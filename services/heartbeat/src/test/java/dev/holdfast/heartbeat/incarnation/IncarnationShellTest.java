@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -21,8 +21,8 @@ import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.BeatsFile;
 import dev.holdfast.heartbeat.KnownBeats;
+import dev.holdfast.heartbeat.disk.JoinAnew;
 import dev.holdfast.host.clock.SystemClock;
-import dev.holdfast.node.disk.JoinAnew;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How one incarnation begins and ends. Its threads run, but no lease ends unless a test moves the clocks. */
+@NullMarked
 @Timeout(120)
-class LifeTest {
+class IncarnationShellTest {
 
     private static final Incarnation FIRST = new Incarnation(1, 1);
     private static final WatchdogDevice DEVICE =
@@ -52,17 +54,17 @@ class LifeTest {
     private Path folder;
 
     private TestNode node;
-    private Life life;
+    private IncarnationShell shell;
 
     @BeforeEach
     void connect() throws IOException {
         node = new TestNode(folder);
-        life = new Life(node.around, TestNode.SETTINGS, node.guard);
+        shell = new IncarnationShell(node.around, TestNode.SETTINGS, node.guard);
     }
 
     @AfterEach
     void close() {
-        life.close();
+        shell.close();
     }
 
     @Test
@@ -74,7 +76,7 @@ class LifeTest {
             }
         };
 
-        life.begin();
+        shell.begin();
 
         assertThat(atBegin).containsExactly(Optional.of(FIRST), List.of());
         assertThat(node.log.await(Heartbeat.class, any -> true).incarnation()).isEqualTo(FIRST);
@@ -90,7 +92,7 @@ class LifeTest {
         List<String> steps = new ArrayList<>();
         node.guard.onCall = call -> steps.add(call + (node.filed().isPresent() ? ", filed" : ""));
 
-        life.begin();
+        shell.begin();
 
         assertThat(steps).containsExactly("status", "status", "status", "status", "begin, filed");
     }
@@ -102,10 +104,10 @@ class LifeTest {
         node.putHeartbeat("a", new Incarnation(3, 2));
         node.putHeartbeat("b", new Incarnation(9, 9));
 
-        life.begin();
+        shell.begin();
 
-        assertThat(life.incarnation()).hasToString(next);
-        assertThat(node.filed()).contains(life.incarnation());
+        assertThat(shell.current()).hasToString(next);
+        assertThat(node.filed()).contains(shell.current());
     }
 
     @Test
@@ -115,7 +117,7 @@ class LifeTest {
         node.guard.statuses.add(MemoryGuard.status(GuardStatus.State.ARMED, 1));
         node.guard.running = Map.of("db", 7L);
 
-        life.begin();
+        shell.begin();
 
         Heartbeat first = node.log.await(Heartbeat.class, any -> true);
         assertThat(List.of(first.incarnation(), first.seq(), first.running()))
@@ -126,12 +128,18 @@ class LifeTest {
     }
 
     @Test
+    void aGuardOfRelease03IsRefusedWithItsRemedy() {
+        node.guard.refusals.put("resume", Refusal.INVALID);
+
+        assertThatThrownBy(shell::begin).isInstanceOf(Refused.class).hasMessageContaining("Stop and start the whole node");
+    }
+
+    @Test
     void v7TheGuardIsToldWhoGetsNoPromises() throws Exception {
-        node.guard.promises = true;
-        life.begin();
+        shell.begin();
         assertThat(node.guard.peers.take().refused()).isEmpty();
 
-        life.refusePromises("b", true);
+        shell.refusePromises("b", true);
 
         assertThat(node.guard.peers.take().refused()).containsExactly("b");
     }
@@ -140,7 +148,7 @@ class LifeTest {
     void r1ANodeThatTheLogKnowsDoesNotBeginWithoutItsIncarnationFile() {
         node.putHeartbeat("a", new Incarnation(3, 2));
 
-        assertThatThrownBy(life::begin).isInstanceOf(Refused.class).hasMessageContaining("3.2");
+        assertThatThrownBy(shell::begin).isInstanceOf(Refused.class).hasMessageContaining("3.2");
 
         assertThat(node.filed()).isEmpty();
         assertThat(node.guard.calls).isEmpty();
@@ -150,17 +158,17 @@ class LifeTest {
     void r1ADamagedIncarnationFileDoesNotCountAsAMissingOne() throws IOException {
         Files.writeString(folder.resolve("incarnation"), "bootId=boot-1\n");
 
-        assertThatIOException().isThrownBy(life::begin).withMessageContaining("damaged");
+        assertThatIOException().isThrownBy(shell::begin).withMessageContaining("damaged");
 
         assertThat(node.guard.calls).isEmpty();
     }
 
     @Test
     void r1ANodeDoesNotBeginOnAnotherHeartbeatTopic() throws IOException {
-        life.close();
-        life = new Life(node.around, TestNode.settings(1, "cluster-1", "topic-0", Timing.FAST), node.guard);
+        shell.close();
+        shell = new IncarnationShell(node.around, TestNode.settings(1, "cluster-1", "topic-0", Timing.FAST), node.guard);
 
-        assertThatThrownBy(life::begin).isInstanceOf(Refused.class).hasMessageContaining("topic-0");
+        assertThatThrownBy(shell::begin).isInstanceOf(Refused.class).hasMessageContaining("topic-0");
 
         assertThat(node.filed()).isEmpty();
     }
@@ -170,7 +178,7 @@ class LifeTest {
         node.file(TestNode.BOOT, new Incarnation(3, 1));
         node.putHeartbeat("a", new Incarnation(3, 2));
 
-        assertThatIOException().isThrownBy(life::begin);
+        assertThatIOException().isThrownBy(shell::begin);
 
         assertThat(JoinAnew.isPending(folder)).isTrue();
         assertThat(node.guard.calls).isEmpty();
@@ -181,7 +189,7 @@ class LifeTest {
         node.file(TestNode.BOOT, FIRST);
         new BeatsFile(folder).write(KnownBeats.NONE.with("a", new KnownBeat(FIRST, 40, 90)));
 
-        assertThatThrownBy(life::begin).isInstanceOf(Refused.class);
+        assertThatThrownBy(shell::begin).isInstanceOf(Refused.class);
 
         assertThat(JoinAnew.isPending(folder)).isFalse();
         assertThat(node.guard.calls).isEmpty();
@@ -192,7 +200,7 @@ class LifeTest {
     void r1NoHeartbeatIsSentIfTheGuardRefuses(String call, Refusal refusal) {
         node.guard.refusals.put(call, refusal);
 
-        assertThatIOException().isThrownBy(life::begin);
+        assertThatIOException().isThrownBy(shell::begin);
 
         assertThat(node.log.all(Heartbeat.class)).isEmpty();
     }
@@ -201,7 +209,7 @@ class LifeTest {
     void r2HeartbeatsNameTheGuardsGuestsAndQuoteOnlyOtherNodesOfTheCluster() throws Exception {
         node.guard.running = Map.of("db", 7L);
         node.guard.roles = new NodeRoles(true, false, true, true);
-        life.begin();
+        shell.begin();
 
         node.putHeartbeat("stranger", FIRST);
         node.putHeartbeat("b", FIRST);
@@ -221,7 +229,7 @@ class LifeTest {
 
         node.outliveLease();
 
-        assertThat(life.awaitEnd().reason()).isEqualTo(Lapsed.Reason.LEASE_EXPIRED);
+        assertThat(shell.awaitEnd().reason()).isEqualTo(Lapsed.Reason.LEASE_EXPIRED);
         assertThat(steps).containsExactly("giveUp after 0 records", "acknowledge after 0 records");
         assertThat(node.log.all(Lapsed.class)).extracting(Lapsed::reason).containsExactly(Lapsed.Reason.LEASE_EXPIRED);
     }
@@ -234,7 +242,7 @@ class LifeTest {
             }
         };
 
-        life.begin();
+        shell.begin();
 
         assertEnded(Lapsed.Reason.GUARD_LOST);
         assertThat(node.guard.calls).endsWith("giveUp", "acknowledge");
@@ -246,7 +254,7 @@ class LifeTest {
     void r5TheExpiryOfTheGuardEndsTheIncarnation() throws Exception {
         beginAndArm();
 
-        node.guard.listener.expiring(new Reply.Expiring(FIRST, Lapse.NOT_FED, "not fed"));
+        node.guard.listener.expiring(new Reply.Expiring(FIRST, Lapse.GUARD_ENDING, "asked to terminate"));
 
         assertEnded(Lapsed.Reason.GUARD_EXPIRED);
     }
@@ -265,35 +273,45 @@ class LifeTest {
         node.file(TestNode.BOOT, FIRST);
         beginAndArm();
 
-        life.fenced(new NodeFenced("a", FIRST, "silent"));
-        assertThat(life.takesGuests()).isTrue();
+        shell.fenced(new NodeFenced("a", FIRST, "silent"));
+        assertThat(shell.sender().mayStartGuests()).isTrue();
 
-        life.fenced(new NodeFenced("a", life.incarnation(), "silent"));
+        shell.fenced(new NodeFenced("a", shell.current(), "silent"));
         assertEnded(Lapsed.Reason.LEASE_EXPIRED);
     }
 
     @ParameterizedTest
     @CsvSource({", 1", "NOT_ARMED, 1", "GUESTS_ALIVE, 0", "NO_ANSWER, 0"})
     void r5AStopIsWrittenAsOrderlyOnlyIfTheGuardIsDisarmed(Refusal disarming, int records) throws Exception {
-        life.begin();
+        shell.begin();
         if (disarming != null) {
             node.guard.refusals.put("disarm", disarming);
         }
 
-        life.stop("asked");
-        life.awaitEnd();
+        shell.stop("asked");
+        shell.awaitEnd();
 
         assertThat(node.guard.calls).endsWith("endGuests", "disarm", "giveUp", "acknowledge");
         assertThat(node.log.all(Lapsed.class)).hasSize(records).allMatch(end -> end.reason() == Lapsed.Reason.STOPPED);
     }
 
     @Test
+    void r7AStopThatMeetsTheNodesOwnFenceStillHasTheGuestsKilled() throws Exception {
+        beginAndArm();
+        shell.fenced(new NodeFenced("a", shell.current(), "silent"));
+
+        shell.stop("asked");
+
+        assertThat(node.guard.calls).endsWith("giveUp", "acknowledge");
+    }
+
+    @Test
     void newSettingsAreAppliedOnlyIfTheyAreOfThisCluster() throws Exception {
         String topicId = TestNode.SETTINGS.heartbeatTopicId();
-        life.begin();
+        shell.begin();
 
-        life.take(TestNode.settings(3, "cluster-2", topicId, Timing.CAREFUL));
-        life.take(TestNode.settings(2, "cluster-1", topicId, Timing.DEFAULT));
+        shell.take(TestNode.settings(3, "cluster-2", topicId, Timing.CAREFUL));
+        shell.take(TestNode.settings(2, "cluster-1", topicId, Timing.DEFAULT));
 
         assertThat(node.log
                         .await(Heartbeat.class, beat -> beat.settingsVersion() > 1)
@@ -304,10 +322,10 @@ class LifeTest {
     @Test
     void heartbeatsNameTheDeviceAndItsTimeoutAlsoUnderNewSettings() throws Exception {
         node.guard.device = DEVICE;
-        life.begin();
+        shell.begin();
         Heartbeat first = node.log.await(Heartbeat.class, any -> true);
 
-        life.take(TestNode.settings(2, "cluster-1", TestNode.SETTINGS.heartbeatTopicId(), Timing.DEFAULT));
+        shell.take(TestNode.settings(2, "cluster-1", TestNode.SETTINGS.heartbeatTopicId(), Timing.DEFAULT));
 
         assertThat(first.guardKind()).isEqualTo("timer");
         assertThat(first.wd()).hasSeconds(4);
@@ -323,7 +341,7 @@ class LifeTest {
         node.guard.device = DEVICE;
         node.guard.refusals.put("device", Refusal.INVALID);
 
-        assertThatIOException().isThrownBy(life::begin).withMessageContaining("watchdog device");
+        assertThatIOException().isThrownBy(shell::begin).withMessageContaining("watchdog device");
 
         assertThat(node.log.all(Heartbeat.class)).isEmpty();
     }
@@ -333,15 +351,15 @@ class LifeTest {
         node.guard.device = DEVICE;
         beginAndArm();
 
-        life.watchdog(trial(FIRST, false));
-        life.watchdog(trial(new Incarnation(1, 2), true));
+        shell.watchdog(trial(FIRST, false));
+        shell.watchdog(trial(new Incarnation(1, 2), true));
         assertThat(node.guard.calls).doesNotContain("beginTest");
 
-        life.watchdog(trial(FIRST, true));
+        shell.watchdog(trial(FIRST, true));
         long unfed = node.log
                 .await(Heartbeat.class, beat -> beat.guardKind().equals("timer, not fed"))
                 .seq();
-        life.watchdog(new WatchdogEvent.WatchdogJudged("a", "command-1", null, "over"));
+        shell.watchdog(new WatchdogEvent.WatchdogJudged("a", "command-1", null, "over"));
 
         node.log.await(
                 Heartbeat.class, beat -> beat.seq() > unfed && beat.guardKind().equals("timer"));
@@ -354,13 +372,13 @@ class LifeTest {
     }
 
     private void beginAndArm() throws Exception {
-        life.begin();
+        shell.begin();
         node.guard.awaitFeeding();
-        assertThat(life.takesGuests()).isTrue();
+        assertThat(shell.sender().mayStartGuests()).isTrue();
     }
 
-    private void assertEnded(Lapsed.Reason reason) throws InterruptedException {
-        assertThat(life.takesGuests()).isFalse();
-        assertThat(life.awaitEnd().reason()).isEqualTo(reason);
+    private void assertEnded(Lapsed.Reason reason) throws Exception {
+        assertThat(shell.sender().mayStartGuests()).isFalse();
+        assertThat(shell.awaitEnd().reason()).isEqualTo(reason);
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.message.ClusterSettings;

@@ -1,11 +1,13 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
+import dev.holdfast.core.guard.Lapse;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.heartbeat.IncarnationFile;
 import dev.holdfast.host.clock.ClockReading;
@@ -76,10 +78,11 @@ final class TestNode {
                 "test");
     }
 
-    /** Moves the clocks to the end of every lease granted so far. */
+    /** Moves the clocks to the end of every lease granted so far. The guard then ends it. */
     void outliveLease() {
         long later = now.rawNanos() + SETTINGS.timing().lease().toNanos();
         now = new ClockReading(later, later);
+        guard.listener.expiring(new Reply.Expiring(guard.present.incarnation(), Lapse.LEASE_OVER, "the lease is over"));
     }
 
     /** Puts the first heartbeat of that incarnation on the log. */

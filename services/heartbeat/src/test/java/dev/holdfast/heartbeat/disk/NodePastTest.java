@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.heartbeat.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Replaced;
-import dev.holdfast.node.disk.NodePast.Verdict;
+import dev.holdfast.heartbeat.disk.NodePast.Verdict;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

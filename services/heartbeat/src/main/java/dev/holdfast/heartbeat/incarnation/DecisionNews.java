@@ -1,8 +1,8 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.ClusterEvent.SettingsApplied;
 import dev.holdfast.core.event.Decision;
-import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.message.ClusterSettings;
@@ -85,11 +85,7 @@ final class DecisionNews implements AutoCloseable {
             case SettingsApplied applied -> listener.take(applied.settings());
             case NodeFenced fence when fence.node().equals(node) -> listener.fenced(fence);
             case WatchdogEvent test when test.node().equals(node) -> listener.watchdog(test);
-            case NodeFenced fence -> listener.refusePromises(fence.node(), true);
-            case NodeEvent.PromisesEnded ended -> listener.refusePromises(ended.node(), true);
-            case NodeEvent.SuspicionCleared cleared -> listener.refusePromises(cleared.node(), false);
-            case NodeEvent.NodeJoined joined -> listener.refusePromises(joined.node(), false);
-            default -> { }
+            default -> PromiseRules.refusalBy(decision.event()).ifPresent(change -> listener.refusePromises(change.node(), change.isRefused()));
         }
     }
 

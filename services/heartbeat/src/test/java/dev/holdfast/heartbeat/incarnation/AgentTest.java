@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;

@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 /** The node must not begin an incarnation now; the message says why. */
 final class Refused extends Exception {

@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.heartbeat.disk;
 
 import dev.holdfast.core.agent.DiskRule;
 import dev.holdfast.core.agent.IncarnationRule.Filed;
@@ -68,20 +68,20 @@ public record NodePast(String machineId, String disk, Incarnation incarnation, K
     }
 
     /** Whether a beat that somebody knows proves that the disk went back. */
-    boolean isContradictedBy(KnownBeat known) {
+    public boolean isContradictedBy(KnownBeat known) {
         return DiskRule.diskWentBack(incarnation, filed, known);
     }
 
     /** Whether somebody who knows no newer beat than that has forgotten some. */
-    boolean contradicts(KnownBeat known) {
+    public boolean contradicts(KnownBeat known) {
         return DiskRule.diskWentBack(known.incarnation(), known, filed);
     }
 
-    String text() {
+    public String text() {
         return filed != null && filed.incarnation().equals(incarnation) ? text(filed) : "incarnation " + incarnation;
     }
 
-    static String text(KnownBeat beat) {
+    public static String text(KnownBeat beat) {
         return "heartbeat " + beat.seq() + " of incarnation " + beat.incarnation();
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.heartbeat.disk;
 
 import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
@@ -46,13 +46,13 @@ public record JoinAnew(String disk, String directory, String why) {
         return Files.exists(file(machineFolder));
     }
 
-    JoinAnew giveUp(String directoryId, Path machineFolder) throws IOException {
+    public JoinAnew giveUp(String directoryId, Path machineFolder) throws IOException {
         JoinAnew next = new JoinAnew(disk, directoryId, why);
         next.write(machineFolder);
         return next;
     }
 
-    static void done(Path machineFolder) throws IOException {
+    public static void done(Path machineFolder) throws IOException {
         Files.deleteIfExists(file(machineFolder));
     }
 

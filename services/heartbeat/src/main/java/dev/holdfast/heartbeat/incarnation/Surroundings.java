@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.cluster.node.AgentFacts;
 import dev.holdfast.core.message.ClusterSettings;

@@ -1,4 +1,4 @@
-package dev.holdfast.node.disk;
+package dev.holdfast.heartbeat.disk;
 
 import dev.holdfast.host.file.AtomicFile;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public final class DiskId {
         return Files.exists(file) ? of(machineId, Files.readString(file).strip()) : machineId;
     }
 
-    static String of(String machineId, String disk) {
+    public static String of(String machineId, String disk) {
         return machineId + AND + disk;
     }
 
@@ -30,7 +30,7 @@ public final class DiskId {
         return id.equals(machineId) || id.startsWith(machineId + AND);
     }
 
-    static void write(Path machineFolder, String disk) throws IOException {
+    public static void write(Path machineFolder, String disk) throws IOException {
         AtomicFile.replace(file(machineFolder), disk + "\n");
     }
 

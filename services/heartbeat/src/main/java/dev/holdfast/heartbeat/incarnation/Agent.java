@@ -1,4 +1,4 @@
-package dev.holdfast.node.agent;
+package dev.holdfast.heartbeat.incarnation;
 
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.message.ClusterSettings;
@@ -44,7 +44,7 @@ public final class Agent implements AutoCloseable {
     private final AgentGuard.Connector guards;
     private final Timer timer;
     private volatile boolean stopping;
-    private volatile Life life;
+    private volatile IncarnationShell life;
     private volatile String refused;
     private volatile Thread thread;
 
@@ -69,38 +69,38 @@ public final class Agent implements AutoCloseable {
 
     /** The present incarnation in the form {@code boot.k}; empty between two. */
     public Optional<String> incarnation() {
-        return Optional.ofNullable(life).map(Life::incarnation).map(Object::toString);
+        return Optional.ofNullable(life).map(IncarnationShell::current).map(Object::toString);
     }
 
     /** Whether guests can be started here now: lease held, guard armed. */
     public boolean takesGuests() {
-        Life present = life;
-        return present != null && present.takesGuests();
+        IncarnationShell present = life;
+        return present != null && present.sender().mayStartGuests();
     }
 
     /** Sends the next heartbeat now, if an incarnation lives. Does not block. */
     public void beatEarly() {
-        Life present = life;
+        IncarnationShell present = life;
         if (present != null) {
-            present.beatEarly();
+            present.sender().beatEarly();
         }
     }
 
     /** What is left of the lease; zero between two incarnations. Takes no lock. */
     public Duration leaseMargin() {
-        Life present = life;
-        return present == null ? Duration.ZERO : present.leaseMargin();
+        IncarnationShell present = life;
+        return present == null ? Duration.ZERO : present.sender().leaseMargin();
     }
 
     /** What is left until the guard kills all guests unless it is fed; zero if it is not armed. Takes no lock. */
     public Duration guardMargin() {
-        Life present = life;
+        IncarnationShell present = life;
         return present == null ? Duration.ZERO : present.guardMargin();
     }
 
-    /** What the guard says of its lease; empty unless it is armed and exchanges promises. Takes no lock. */
+    /** What the guard says of its lease; empty unless it is armed. Takes no lock. */
     public Optional<PromiseStatus> promises() {
-        return Optional.ofNullable(life).flatMap(Life::promises);
+        return Optional.ofNullable(life).flatMap(IncarnationShell::promises);
     }
 
     /**
@@ -157,7 +157,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void live(ClusterSettings settings, DecisionNews news) throws Refused, IOException, InterruptedException {
-        try (Life next = new Life(around, settings, guards)) {
+        try (IncarnationShell next = new IncarnationShell(around, settings, guards)) {
             next.begin();
             refused = null;
             news.follow(next);
@@ -180,7 +180,7 @@ public final class Agent implements AutoCloseable {
     /** Ends the present incarnation in an orderly way and begins no other. */
     public void stop(String why) throws InterruptedException {
         stopping = true;
-        Life present = life;
+        IncarnationShell present = life;
         if (present != null) {
             present.stop(why);
         }
