@@ -43,6 +43,7 @@ public final class GuardPeers implements AutoCloseable {
     private final Supplier<MachineHost> host;
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private final Map<String, GuardContact> contacts = new ConcurrentHashMap<>();
+    private final Map<String, Heartbeat> newest = new ConcurrentHashMap<>();
     private final Ticks ticks = new Ticks("guard-peers", () -> LOOK, this::tell);
     private final Map<String, GuardContact> toldContacts = new HashMap<>();
     private final Map<String, String> knownAddresses = new HashMap<>();
@@ -67,6 +68,8 @@ public final class GuardPeers implements AutoCloseable {
 
     public void take(ClusterSettings next) {
         settings = next;
+        // A node that joins under the name of a removed one counts its incarnations anew.
+        newest.keySet().retainAll(next.nodes());
         ticks.early();
     }
 
@@ -80,9 +83,17 @@ public final class GuardPeers implements AutoCloseable {
     /** A heartbeat was read, and its signature checked. Does not block. */
     public void heard(Heartbeat beat) {
         GuardContact contact = beat.guard() == null ? null : beat.guard().contact();
-        if (contact != null && !beat.node().equals(node) && !contact.equals(contacts.put(beat.node(), contact))) {
+        boolean isNewest = newest.merge(beat.node(), beat, (known, read) -> isLater(read, known) ? read : known).equals(beat);
+        if (contact != null && isNewest && !beat.node().equals(node) && !contact.equals(contacts.put(beat.node(), contact))) {
             ticks.early();
         }
+    }
+
+    /** A heartbeat that is sent again must not bring back the key of a dead guard. A host whose disk went back may repeat an incarnation. */
+    private static boolean isLater(Heartbeat read, Heartbeat known) {
+        return read.incarnation().equals(known.incarnation())
+                ? read.seq() > known.seq() || !read.bootId().equals(known.bootId())
+                : read.incarnation().isNewerThan(known.incarnation());
     }
 
     private void tell() {

@@ -385,7 +385,7 @@ public final class GuardLifecycle {
                 ? state.given().asked(asked.node(), asked.ask(), witnessNow)
                 : state.given().heard(asked.node(), asked.ask(), witnessNow);
         state = state.withGiven(given);
-        actions.add(new GuardAction.AnswerAsk(state.isGuarding() && given.promises(asked.node())));
+        actions.add(new GuardAction.AnswerAsk(state.isGuarding() && given.promises(asked.node(), asked.ask())));
     }
 
     private void promised(GuardInput.Promised promised) {

@@ -1,6 +1,8 @@
 package dev.holdfast.core.health;
 
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.HostInterface;
+import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.TimingRule;
 import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.core.promise.PeerPaths;
@@ -94,6 +96,9 @@ public final class PromiseFindings {
             paths(node).forEach((peer, paths) -> {
                 if (isSettled(state, state.node(peer))) {
                     paths.lost().forEach(address -> lost.add("from " + node.name() + " to " + peer + " at " + address));
+                    if (paths.lost().isEmpty() && hasNoPath(state, node, peer)) {
+                        lost.add("from " + node.name() + " to " + peer + " at every address");
+                    }
                 }
             });
         }
@@ -104,6 +109,26 @@ public final class PromiseFindings {
                         Finding.CLUSTER,
                         "A network path between the guards is lost: " + some(lost),
                         "check cable, switch and UDP port 19088 there; to give a network up, remove its addresses"));
+    }
+
+    /** Whether the node's guard reaches that voter's guard on no path, however that began. */
+    public static boolean hasNoPath(ClusterState state, NodeState node, String voter) {
+        PeerPaths paths = paths(node).get(voter);
+        return state.hasRules(RulesVersion.V5) && paths != null && paths.working() == 0 && state.node(voter).isLive();
+    }
+
+    /**
+     * What it means for the promises if only so many of five or seven voters are left. Empty while one more may fail. Of three voters,
+     * the promises last as long as the quorum.
+     */
+    public static Optional<String> margin(int voters, int left) {
+        int spare = left - 1 - GuardLease.promisesNeeded(voters - 1);
+        if (voters <= Majority.WITNESSES + 1 || spare > 0) {
+            return Optional.empty();
+        }
+        return Optional.of(spare == 0
+                ? "if one more voter fails, too few are left to promise, and guests end if the log then stalls for longer than the lease"
+                : "too few voters are left to promise, so guests end if the log stalls for longer than the lease");
     }
 
     /**

@@ -1,13 +1,17 @@
 package dev.holdfast.core.node;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * The networks by which a host may reach other hosts, beside that of its node's address.
  *
- * @param networks the host's addresses in them, as {@code 10.88.0.11/24}
+ * @param networks the host's addresses in them, as {@code 10.88.0.11/24}. A guard uses the first few
  */
 public record HostNetworks(List<String> networks) {
     public static final HostNetworks NONE = new HostNetworks(List.of());
@@ -28,20 +32,26 @@ public record HostNetworks(List<String> networks) {
         networks = networks.stream()
                 .filter(network -> Subnet.parse(network).isPresent())
                 .distinct()
-                .sorted()
                 .limit(MOST)
                 .toList();
     }
 
-    /** Those that may still work when the card with the node's own address does not. Nodes on loopback have none. */
+    /**
+     * Those that may still work when the network of the node's own address does not. Nodes on loopback have none.
+     *
+     * <p>The VLANs of one card have its hardware address. So the first network of each card comes before the second of any.
+     */
     public static HostNetworks beside(String own, List<HostInterface> cards) {
-        return own.startsWith("127.")
-                ? NONE
-                : new HostNetworks(cards.stream()
-                        .filter(card -> !card.has(own) && isWire(card))
-                        .flatMap(card -> card.addresses().stream())
-                        .filter(network -> !OF_THIS_HOST.matcher(network).matches())
-                        .toList());
+        Map<String, String> cardByNetwork = new TreeMap<>();
+        cards.stream()
+                .filter(card -> !own.startsWith("127.") && !card.has(own) && isWire(card))
+                .forEach(card -> card.addresses().forEach(network -> cardByNetwork.put(network, card.hardware())));
+        cardByNetwork.keySet().removeIf(OF_THIS_HOST.asMatchPredicate());
+        Map<String, Integer> networksOfCard = new HashMap<>();
+        cards.stream().filter(card -> card.has(own)).forEach(card -> networksOfCard.put(card.hardware(), 1));
+        Map<String, Integer> rank = new HashMap<>();
+        cardByNetwork.forEach((network, card) -> rank.put(network, networksOfCard.merge(card, 1, Integer::sum)));
+        return new HostNetworks(cardByNetwork.keySet().stream().sorted(Comparator.comparing(rank::get)).toList());
     }
 
     /** Those in a range that a person has chosen, on whatever interface. */
@@ -49,6 +59,7 @@ public record HostNetworks(List<String> networks) {
         return new HostNetworks(cards.stream()
                 .flatMap(card -> card.addresses().stream())
                 .filter(network -> range.contains(addressIn(network)))
+                .sorted()
                 .toList());
     }
 

@@ -16,6 +16,9 @@ public final class GivenPromises {
     /** A guard that has not asked for so long has missed two asks or more. */
     public static final Duration HEARD_WITHIN = Duration.ofMillis(1250);
 
+    /** More than the longest lease, watchdog time and margin need. A longer promise would keep a dead node from being fenced. */
+    static final Duration LONGEST_PROMISE = Duration.ofMinutes(10);
+
     private static final Duration LONGEST_UNHEARD = Duration.ofHours(1);
     /** With more unacknowledged heartbeats a release would fence nobody, and could not be taken back. */
     private static final long MOST_UNACKNOWLEDGED = 20;
@@ -62,13 +65,18 @@ public final class GivenPromises {
     /** Only an armed guard may call this (rule V6). {@link #promises} then has the answer. */
     public GivenPromises asked(String node, Ask ask, Duration now) {
         Peer peer = peerAfter(node, ask, now);
-        return with(node, refused.contains(node) ? peer : peer.with(peer.promise().asked(ask.duration(), now)));
+        return with(node, isRefused(node, ask) ? peer : peer.with(peer.promise().asked(ask.duration(), now)));
     }
 
     /** Whether the answer to the ask that the node has just sent is "yes". */
-    public boolean promises(String node) {
+    public boolean promises(String node, Ask ask) {
         Peer peer = peers.get(node);
-        return peer != null && peer.promise().confirmed() && !refused.contains(node);
+        return peer != null && peer.promise().confirmed() && !isRefused(node, ask);
+    }
+
+    /** An ask for too long is not shortened, because the node would count on all of it. */
+    private boolean isRefused(String node, Ask ask) {
+        return refused.contains(node) || ask.duration().compareTo(LONGEST_PROMISE) > 0;
     }
 
     /** Releases the nodes whose promise is over. {@link #view} then has what the heartbeat says of all. */

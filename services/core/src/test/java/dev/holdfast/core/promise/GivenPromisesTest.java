@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.node.TimingRule;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +21,7 @@ class GivenPromisesTest {
     private boolean asked(Duration now) {
         Ask ask = new Ask(new Incarnation(1, 1), now, TIMES.span(), OVER, now, ServicesState.RUNNING, false);
         given = given.asked("a", ask, now);
-        return given.promises("a");
+        return given.promises("a", ask);
     }
 
     private boolean heartbeatPromises(long seq, long acked, Duration now) {
@@ -52,6 +53,23 @@ class GivenPromisesTest {
         assertThat(asked(OVER)).isFalse();
         heartbeatPromises(5, 4, OVER);
         assertThat(asked(OVER)).isTrue();
+    }
+
+    @Test
+    void anAskForMoreThanAnyTimingNeedsGetsNoPromiseAndDelaysNoRelease() {
+        Duration years = Duration.ofDays(1000);
+        Ask greedy = new Ask(new Incarnation(1, 1), ZERO, years, years, ZERO, ServicesState.RUNNING, false);
+
+        given = given.asked("a", greedy, ZERO);
+
+        assertThat(given.promises("a", greedy)).isFalse();
+        assertThat(heartbeatPromises(3, 2, OVER)).isFalse();
+    }
+
+    @Test
+    void theLongestTimingStillGetsItsPromises() {
+        Timing longest = new Timing("own", Timing.FAST.beat(), TimingRule.LONGEST_LEASE, TimingRule.LONGEST_WD, Timing.FAST.feed(), TimingRule.LONGEST_MARGIN, 0.0999);
+        assertThat(PromiseTimes.of(longest).duration()).isLessThan(GivenPromises.LONGEST_PROMISE);
     }
 
     @Test

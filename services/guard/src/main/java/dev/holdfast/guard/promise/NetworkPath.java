@@ -21,6 +21,6 @@ record NetworkPath(String local, String remote) {
         new HostNetworks(peers.networks())
                 .sharedWith(address, announced)
                 .forEach(shared -> paths.add(new NetworkPath(shared.local(), shared.remote())));
-        return paths.stream().limit(Datagram.MOST_PATHS).toList();
+        return paths;
     }
 }

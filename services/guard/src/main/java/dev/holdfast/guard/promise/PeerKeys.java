@@ -33,14 +33,13 @@ final class PeerKeys {
      *
      * @param newest for asks and for answers on each path, when the newest ask was sent: an older or repeated datagram is dropped
      */
-    private record Peer(String node, String key, Mac to, Mac from, Map<Integer, Duration> newest) {}
+    private record Peer(String node, long id, String key, Mac to, Mac from, Map<Integer, Duration> newest) {}
 
     private final String cluster;
     private final String node;
     private final KeyPair own;
     private final long ownId;
     private final Map<String, Peer> byNode = new HashMap<>();
-    private final Map<Long, Peer> byId = new HashMap<>();
 
     PeerKeys(String cluster, String node) throws GeneralSecurityException {
         this.cluster = cluster;
@@ -63,14 +62,11 @@ final class PeerKeys {
         agreement.init(own.getPrivate());
         agreement.doPhase(KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(encoded)), true);
         byte[] secret = agreement.generateSecret();
-        Peer peer = new Peer(other, key, derive(secret, node, other), derive(secret, other, node), new HashMap<>());
-        byId.values().remove(byNode.put(other, peer));
-        byId.put(idOf(encoded), peer);
+        byNode.put(other, new Peer(other, idOf(encoded), key, derive(secret, node, other), derive(secret, other, node), new HashMap<>()));
     }
 
     void keepOnly(Set<String> nodes) {
         byNode.keySet().retainAll(nodes);
-        byId.values().removeIf(peer -> !nodes.contains(peer.node()));
     }
 
     /** Empty while the key of that node's guard is not known. */
@@ -78,14 +74,15 @@ final class PeerKeys {
         return Optional.ofNullable(byNode.get(other)).map(peer -> datagram.write(ownId, peer.to()));
     }
 
-    /** Empty for anything but a new datagram of a known guard. */
+    /** Empty for anything but a new datagram of a known guard. A node may announce another's key, so an id may name several. */
     Optional<Verified> verify(ByteBuffer bytes) {
-        Peer peer = bytes.remaining() == Datagram.BYTES ? byId.get(Datagram.senderOf(bytes)) : null;
-        return peer == null
-                ? Optional.empty()
-                : Datagram.read(bytes, peer.from())
+        return byNode.values().stream()
+                .filter(peer -> bytes.remaining() == Datagram.BYTES && peer.id() == Datagram.senderOf(bytes))
+                .flatMap(peer -> Datagram.read(bytes.duplicate(), peer.from())
                         .filter(datagram -> isNew(peer, datagram))
-                        .map(datagram -> new Verified(peer.node(), datagram));
+                        .map(datagram -> new Verified(peer.node(), datagram))
+                        .stream())
+                .findFirst();
     }
 
     private static boolean isNew(Peer peer, Datagram datagram) {

@@ -82,8 +82,10 @@ final class PeerTable {
         return peers.voters().stream().filter(voter -> !voter.equals(node)).toList();
     }
 
+    /** Those on which this guard asks. It listens on all, because the other guard may choose differently. */
     List<NetworkPath> pathsTo(String other) {
-        return paths.getOrDefault(other, List.of());
+        List<NetworkPath> all = paths.getOrDefault(other, List.of());
+        return all.subList(0, Math.min(all.size(), Datagram.MOST_PATHS));
     }
 
     Set<String> localAddresses() {

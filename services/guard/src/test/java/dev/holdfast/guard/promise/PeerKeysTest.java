@@ -49,6 +49,14 @@ class PeerKeysTest {
     }
 
     @Test
+    void aNodeThatAnnouncesAnothersKeyDoesNotMuteThatGuard() throws GeneralSecurityException {
+        a.know("aa", b.publicKey());
+        a.know("c", b.publicKey());
+
+        assertThat(a.verify(fromB(YES))).contains(new PeerKeys.Verified("b", YES));
+    }
+
+    @Test
     void noBitCanBeChangedAndNoByteAddedOrTaken() {
         for (int bit = 0; bit < Datagram.BYTES * Byte.SIZE; bit++) {
             ByteBuffer bytes = fromB(YES);

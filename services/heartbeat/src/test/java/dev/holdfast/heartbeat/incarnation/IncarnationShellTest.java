@@ -135,6 +135,18 @@ class IncarnationShellTest {
     }
 
     @Test
+    void aHeartbeatThatIsSentAgainDoesNotBringBackTheKeyOfADeadGuard() throws Exception {
+        shell.begin();
+        node.putHeartbeat("b", new Incarnation(1, 2), "present");
+        assertThat(node.guard.keys.take()).isEqualTo("present");
+
+        node.putHeartbeat("b", FIRST, "dead");
+        node.putHeartbeat("c", FIRST, "another");
+
+        assertThat(node.guard.keys.take()).isEqualTo("another");
+    }
+
+    @Test
     void v7TheGuardIsToldWhoGetsNoPromises() throws Exception {
         shell.begin();
         assertThat(node.guard.peers.take().refused()).isEmpty();

@@ -40,6 +40,7 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     /** Gets the name of each noted call as it arrives. */
     volatile Consumer<String> onCall = name -> {};
 
+    final BlockingQueue<String> keys = new LinkedBlockingQueue<>();
     volatile GuardListener listener;
     volatile PresentIncarnation present;
     volatile Map<String, Long> running = Map.of();
@@ -139,6 +140,7 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
 
     @Override
     public Answer<Reply.Done> knowPeer(String node, GuardContact contact) {
+        keys.add(contact.key());
         return new Answer.Given<>(new Reply.Done());
     }
 

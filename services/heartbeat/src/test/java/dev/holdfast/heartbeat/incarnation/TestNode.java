@@ -7,6 +7,8 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardContact;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.guard.protocol.Reply;
 import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.heartbeat.IncarnationFile;
@@ -87,27 +89,34 @@ final class TestNode {
 
     /** Puts the first heartbeat of that incarnation on the log. */
     void putHeartbeat(String node, Incarnation incarnation) {
-        log.put(
-                TopicCatalogue.NODE_HEARTBEATS,
+        log.put(TopicCatalogue.NODE_HEARTBEATS, node, heartbeat(node, incarnation));
+    }
+
+    /** The same with the key of its guard. */
+    void putHeartbeat(String node, Incarnation incarnation, String key) {
+        GuardReport report = new GuardReport(Map.of(), true, Map.of(), new GuardContact(key, List.of()));
+        log.put(TopicCatalogue.NODE_HEARTBEATS, node, heartbeat(node, incarnation).with(report));
+    }
+
+    private static Heartbeat heartbeat(String node, Incarnation incarnation) {
+        return new Heartbeat(
                 node,
-                new Heartbeat(
-                        node,
-                        SETTINGS.heartbeatTopicId(),
-                        incarnation,
-                        BOOT,
-                        1,
-                        Map.of(),
-                        0,
-                        -1,
-                        Duration.ZERO,
-                        Timing.FAST.lease(),
-                        Timing.FAST.wd(),
-                        "process",
-                        1,
-                        Map.of(),
-                        null,
-                        null,
-                        null));
+                SETTINGS.heartbeatTopicId(),
+                incarnation,
+                BOOT,
+                1,
+                Map.of(),
+                0,
+                -1,
+                Duration.ZERO,
+                Timing.FAST.lease(),
+                Timing.FAST.wd(),
+                "process",
+                1,
+                Map.of(),
+                null,
+                null,
+                null);
     }
 
     void file(String bootId, Incarnation incarnation) throws IOException {

@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.membership;
 
+import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
@@ -8,6 +9,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Which record of settings follows the one in force: the next version, of this cluster, with a safe timing, and only
@@ -66,7 +68,22 @@ public final class SettingsRule {
                         "no-promises",
                         "profile rapid needs promises, and the guard of %s gets none: see 'holdfast doctor'",
                         node.name()))
+                .or(() -> refusalWithoutPath(state))
                 .orElse(null);
+    }
+
+    /** Two guards that only a third one covers would end their guests with it. */
+    private static Optional<Reason> refusalWithoutPath(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(NodeState::isLive)
+                .flatMap(node -> state.settings().voters().stream()
+                        .filter(voter -> PromiseFindings.hasNoPath(state, node, voter))
+                        .map(voter -> Reason.of(
+                                "no-guard-path",
+                                "profile rapid needs a path between all guards, and that of %s does not reach %s: open UDP port 19088",
+                                node.name(),
+                                voter)))
+                .findFirst();
     }
 
     /** Why a node that runs those settings does not take these on, whoever says they are in force; null if it does. */

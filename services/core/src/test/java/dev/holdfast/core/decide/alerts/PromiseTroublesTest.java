@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.AlertedCluster;
 import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.event.ClusterEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Input;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Carrier;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.MachineHost;
@@ -172,6 +175,27 @@ class PromiseTroublesTest {
                         "NOT WELL: A network path between the guards is lost: from a to c at 10.0.1.3, from c to a at 10.0.1.1.");
         assertThat(world.subjects()).containsExactly("Trouble with a network path");
         assertThat(world.messages().getFirst().body()).contains("To do: check cable, switch");
+    }
+
+    @Test
+    void twoGuardsThatNeverHadAPathAreNotWellAndGetNoProfileRapid() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "test"));
+        cluster.machine("a").guard = new GuardReport(Map.of(), true, Map.of("b", new PeerPaths(0, List.of()), "c", TWO), null);
+        world.passes(2);
+
+        cluster.read("cluster.settings", "cluster", cluster.settings(2, Timing.RAPID));
+
+        assertThat(health().headline()).isEqualTo("NOT WELL: A network path between the guards is lost: from a to b at every address.");
+        assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason()).contains("that of a does not reach b");
+    }
+
+    @Test
+    void ofFiveVotersThePromisesBearOneLossAndOfThreeAsManyAsTheQuorum() {
+        assertThat(PromiseFindings.margin(5, 5)).isEmpty();
+        assertThat(PromiseFindings.margin(5, 4).orElseThrow()).startsWith("if one more voter fails");
+        assertThat(PromiseFindings.margin(5, 3).orElseThrow()).startsWith("too few voters are left");
+        assertThat(PromiseFindings.margin(7, 6).orElseThrow()).startsWith("if one more voter fails");
+        assertThat(PromiseFindings.margin(3, 2)).isEmpty();
     }
 
     @Test

@@ -125,7 +125,7 @@ final class Timeline {
             for (Node witness : alive) {
                 witness.given = witness.given.refusing(rules.isRefused(state.node(Reader.X)) ? Set.of(Reader.X) : Set.of());
                 witness.given = witness.given.asked(Reader.X, ask, now);
-                lease = witness.given.promises(Reader.X) ? lease.promised(witness.name, ask) : lease;
+                lease = witness.given.promises(Reader.X, ask) ? lease.promised(witness.name, ask) : lease;
             }
         }
         heartbeats(logTakesX && killed == null, alive, logMoves);

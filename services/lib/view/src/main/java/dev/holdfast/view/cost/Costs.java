@@ -1,6 +1,7 @@
 package dev.holdfast.view.cost;
 
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -200,7 +201,12 @@ public final class Costs {
         if (votes.spare() < 0) {
             return without + ", and the quorum is lost.";
         }
-        return votes.spare() == 0 ? without + ". The quorum is lost if one more fails." : "";
+        String quorum = votes.spare() == 0 ? " The quorum is lost if one more fails." : "";
+        String promises = PromiseFindings.margin(votes.voters(), votes.left())
+                .filter(_ -> PromiseFindings.areExchanged(before))
+                .map(margin -> " Then, " + margin + ".")
+                .orElse("");
+        return quorum.isEmpty() && promises.isEmpty() ? "" : without + "." + quorum + promises;
     }
 
     private static String noNode(Gap gap) {

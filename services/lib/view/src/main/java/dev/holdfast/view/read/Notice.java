@@ -51,6 +51,10 @@ public record Notice(String name, String says, String advice) {
                     "promises", "the guards exchange no promises, so guests end if the log stalls or a node's services restart",
                     "upgrade and restart each node, then run './holdfast schemas register'"));
         }
+        Optional<String> margin = PromiseFindings.margin(state.settings().voters().size(), (int) state.liveVoters());
+        if (margin.isPresent()) {
+            return Optional.of(new Notice("promises", margin.get(), "bring the missing voters back before any other work"));
+        }
         return PromiseFindings.onePath(state)
                 .filter(_ -> !PromiseFindings.needTwoPaths(state))
                 .map(advice -> new Notice("paths", advice.says().replaceFirst("^The", "the"), advice.advice()));
