@@ -42,7 +42,8 @@ record PlayedHeartbeats(GuardClient guard, Incarnation incarnation, Duration wd)
     }
 
     private void announce(Duration lease) {
-        guard.beforeHeartbeat(incarnation, new HeartbeatNotice(1, 1, lease, new PromiseTimes(lease, lease, ASK_INTERVAL, wd)));
+        guard.beforeHeartbeat(
+                incarnation, new HeartbeatNotice(1, 1, lease, new PromiseTimes(lease, lease, ASK_INTERVAL, wd)));
     }
 
     private static TimeLeft fromNow(Duration lease) {

@@ -83,13 +83,17 @@ public final class GuardPeers implements AutoCloseable {
     /** A heartbeat was read, and its signature checked. Does not block. */
     public void heard(Heartbeat beat) {
         GuardContact contact = beat.guard() == null ? null : beat.guard().contact();
-        boolean isNewest = newest.merge(beat.node(), beat, (known, read) -> isLater(read, known) ? read : known).equals(beat);
-        if (contact != null && isNewest && !beat.node().equals(node) && !contact.equals(contacts.put(beat.node(), contact))) {
+        boolean isNewest = newest.merge(beat.node(), beat, (known, read) -> isLater(read, known) ? read : known)
+                .equals(beat);
+        if (contact != null
+                && isNewest
+                && !beat.node().equals(node)
+                && !contact.equals(contacts.put(beat.node(), contact))) {
             ticks.early();
         }
     }
 
-    /** A heartbeat that is sent again must not bring back the key of a dead guard. A host whose disk went back may repeat an incarnation. */
+    /** A heartbeat that is sent again must not bring back a dead key. A host whose disk went back may repeat an incarnation. */
     private static boolean isLater(Heartbeat read, Heartbeat known) {
         return read.incarnation().equals(known.incarnation())
                 ? read.seq() > known.seq() || !read.bootId().equals(known.bootId())

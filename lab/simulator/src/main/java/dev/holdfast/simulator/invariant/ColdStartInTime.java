@@ -78,7 +78,10 @@ public final class ColdStartInTime extends Invariant {
                     || guest.runners().stream().anyMatch(runner -> !runner.node().equals(writer));
             // It follows a partner with its last increment, or restarts from its mirror once the wait is over. A node that does not vote
             // may be back before any voter has shown the cold start.
-            boolean losesNothing = misplaced.contains(name) || guest.move() != null && model.hasStrictRule(guest)
+            if (guest.move() != null && model.hasStrictRule(guest)) {
+                misplaced.add(name);
+            }
+            boolean losesNothing = misplaced.contains(name)
                     || mirrored.contains(name) && (elapsed.compareTo(shortestWait) >= 0 || !state.isVoter(writer));
             if (promoted && !(isBack && losesNothing) && (isBack || elapsed.compareTo(shortestWait) < 0)) {
                 fail(name + " of " + writer + " is promoted " + elapsed.toMillis() + " ms into a cold start without " + absent);

@@ -49,7 +49,8 @@ final class GuardMutations {
                     }
                     GuardLease lease = step.state().guarded().announcedLease();
                     boolean isHeld = lease.end(state.promisesNeeded()).compareTo(now.lease()) > 0;
-                    GuardLease.Renewal renewal = new GuardLease.Renewal(lease.wd(), now.lease().plus(lease.wd()));
+                    GuardLease.Renewal renewal =
+                            new GuardLease.Renewal(lease.wd(), now.lease().plus(lease.wd()));
                     return isHeld ? adding(step, new GuardAction.FeedDevice(renewal)) : step;
                 };
             }
@@ -65,27 +66,35 @@ final class GuardMutations {
     static Parts expiryForgotten() {
         return guard((state, input, now) -> {
             Step step = GuardLifecycle.decide(state, input, now);
-            boolean hasExpired = state.phase() instanceof GuardPhase.Armed armed && now.lease().compareTo(armed.deadline()) >= 0;
+            boolean hasExpired = state.phase() instanceof GuardPhase.Armed armed
+                    && now.lease().compareTo(armed.deadline()) >= 0;
             return hasExpired
-                    ? GuardLifecycle.decide(state.in(new GuardPhase.Armed(now.lease().plusHours(1))), input, now)
+                    ? GuardLifecycle.decide(
+                            state.in(new GuardPhase.Armed(now.lease().plusHours(1))), input, now)
                     : step;
         });
     }
 
     static Parts tooShort() {
         return changing((input, _) -> input instanceof GuardInput.Asked(String node, Ask ask)
-                ? new GuardInput.Asked(node, RecordBuilder.from(ask).set(Ask::duration, ask.span().minusSeconds(1)).build())
+                ? new GuardInput.Asked(
+                        node,
+                        RecordBuilder.from(ask)
+                                .set(Ask::duration, ask.span().minusSeconds(1))
+                                .build())
                 : input);
     }
 
     static Parts fromArrival() {
         return changing((input, now) -> input instanceof GuardInput.Promised(String node, Ask ask)
-                ? new GuardInput.Promised(node, RecordBuilder.from(ask).set(Ask::sentAt, now).build())
+                ? new GuardInput.Promised(
+                        node, RecordBuilder.from(ask).set(Ask::sentAt, now).build())
                 : input);
     }
 
     static Parts forEver() {
-        return changing((input, _) -> input instanceof GuardInput.SetPeers set ? new GuardInput.SetPeers(set.peers(), Set.of()) : input);
+        return changing((input, _) ->
+                input instanceof GuardInput.SetPeers set ? new GuardInput.SetPeers(set.peers(), Set.of()) : input);
     }
 
     /** A guard that has promised that node before does so again at once, though it has released it since. */
@@ -118,7 +127,13 @@ final class GuardMutations {
     static Parts endsWithServices() {
         return guard((state, input, now) -> {
             boolean ends = input instanceof GuardInput.Disconnected && state.isGuarding();
-            GuardState before = ends ? GuardLifecycle.decide(state, new GuardInput.StopNode(state.guarded().incarnation()), now).state() : state;
+            GuardState before = ends
+                    ? GuardLifecycle.decide(
+                                    state,
+                                    new GuardInput.StopNode(state.guarded().incarnation()),
+                                    now)
+                            .state()
+                    : state;
             return GuardLifecycle.decide(before, input, now);
         });
     }
@@ -126,7 +141,8 @@ final class GuardMutations {
     /** The guard hands no incarnation over, and takes the next one beside the guests of the old. */
     static Parts guestsInherited() {
         return guard((state, input, now) -> {
-            boolean forgets = input instanceof GuardInput.Resume && state.phase() instanceof GuardPhase.AwaitingServices;
+            boolean forgets =
+                    input instanceof GuardInput.Resume && state.phase() instanceof GuardPhase.AwaitingServices;
             return GuardLifecycle.decide(forgets ? state.in(new GuardPhase.Unarmed()) : state, input, now);
         });
     }
@@ -135,13 +151,18 @@ final class GuardMutations {
         return new Parts() {
             @Override
             public IncarnationLifecycle.Step incarnation(IncarnationState state, IncarnationInput input) {
-                return input instanceof IncarnationInput.Fenced ? new IncarnationLifecycle.Step(state, List.of()) : super.incarnation(state, input);
+                return input instanceof IncarnationInput.Fenced
+                        ? new IncarnationLifecycle.Step(state, List.of())
+                        : super.incarnation(state, input);
             }
         };
     }
 
     private static Step adding(Step step, GuardAction action) {
-        return new Step(step.state(), Stream.concat(step.actions().stream(), Stream.of(action)).toList(), step.denial());
+        return new Step(
+                step.state(),
+                Stream.concat(step.actions().stream(), Stream.of(action)).toList(),
+                step.denial());
     }
 
     /** The change gets the time on the lease clock too. */

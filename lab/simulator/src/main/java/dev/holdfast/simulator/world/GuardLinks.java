@@ -66,7 +66,11 @@ final class GuardLinks {
     /** What the next heartbeat says of this guard. */
     GuardReport report() {
         heartbeats++;
-        return new GuardReport(heard(), guard.state().isCovered(guard.now()), Map.of(), heartbeats > KEY_TOLD && hearsAll() ? null : contact);
+        return new GuardReport(
+                heard(),
+                guard.state().isCovered(guard.now()),
+                Map.of(),
+                heartbeats > KEY_TOLD && hearsAll() ? null : contact);
     }
 
     private Map<String, HeardGuard> heard() {
@@ -75,7 +79,8 @@ final class GuardLinks {
 
     private boolean hearsAll() {
         long since = world.now() - GivenPromises.HEARD_WITHIN.toNanos();
-        return (isVoter ? peers.nodes() : peers.voters()).stream().allMatch(node -> heardAt.getOrDefault(node, since) > since);
+        return (isVoter ? peers.nodes() : peers.voters())
+                .stream().allMatch(node -> heardAt.getOrDefault(node, since) > since);
     }
 
     void send(Ask ask) {
@@ -110,15 +115,25 @@ final class GuardLinks {
         GuardSession session = step.state().session();
         Incarnation own = session == null ? step.state().newest() : session.incarnation();
         boolean mayPromise = step.state().isGuarding() && !refused.contains(node);
-        world.invariants.guard(new GuardStep.Answered(node, ask, sentAt, machine.name, own, mayPromise, yes, world.now()));
+        world.invariants.guard(
+                new GuardStep.Answered(node, ask, sentAt, machine.name, own, mayPromise, yes, world.now()));
         send(from, () -> from.answered(machine.name, ask, yes));
     }
 
     private void answered(String voter, Ask ask, boolean yes) {
         heardAt.put(voter, world.now());
-        if (yes && guard.state().denialUnlessArmed(ask.incarnation(), guard.now()).isEmpty()) {
+        if (yes
+                && guard.state()
+                        .denialUnlessArmed(ask.incarnation(), guard.now())
+                        .isEmpty()) {
             world.invariants.lease(new LeaseStep.Promised(
-                    machine.name, ask.incarnation(), voter, peers.voters().size(), ask.sentAt().toNanos(), machine.clock.boot(), ask.span()));
+                    machine.name,
+                    ask.incarnation(),
+                    voter,
+                    peers.voters().size(),
+                    ask.sentAt().toNanos(),
+                    machine.clock.boot(),
+                    ask.span()));
         }
         if (yes) {
             guard.take(new GuardInput.Promised(voter, ask));

@@ -45,7 +45,8 @@ public final class GuardProcess {
         this.machine = machine;
         this.world = machine.world;
         this.rules = world.parts.guard();
-        this.state = GuardState.atStart(machine.hasDevice, machine.disk.armed, machine.disk.heard.read(), machine.clock.witness());
+        this.state = GuardState.atStart(
+                machine.hasDevice, machine.disk.armed, machine.disk.heard.read(), machine.clock.witness());
         this.guests = new GuestProcesses(machine, this);
         this.links = new GuardLinks(machine, this);
     }
@@ -103,7 +104,8 @@ public final class GuardProcess {
     private void carryOut(GuardAction action, GuardState before) {
         switch (action) {
             case GuardAction.PersistArmed persist -> machine.disk.armed = persist.incarnation();
-            case GuardAction.FeedDevice feed -> decide(new GuardInput.DeviceFed(feed.renewal(), feed.renewal().deadline()));
+            case GuardAction.FeedDevice feed ->
+                decide(new GuardInput.DeviceFed(feed.renewal(), feed.renewal().deadline()));
             case GuardAction.KeepUntil keep -> keepUntil(keep, before);
             case GuardAction.KillGuests kill -> killGuests(Objects.requireNonNull(kill.expiry()));
             case GuardAction.KillServices _, GuardAction.KillRecovery _ -> killServices();
@@ -113,8 +115,11 @@ public final class GuardProcess {
     }
 
     private void keepUntil(GuardAction.KeepUntil keep, GuardState before) {
-        world.invariants.lease(new LeaseStep.Renewed(machine.name, state.newest(), keep.deadline().toNanos(), keep.wd()));
-        if (before.nextTimer().filter(earlier -> keep.deadline().compareTo(earlier) < 0).isPresent()) {
+        world.invariants.lease(new LeaseStep.Renewed(
+                machine.name, state.newest(), keep.deadline().toNanos(), keep.wd()));
+        if (before.nextTimer()
+                .filter(earlier -> keep.deadline().compareTo(earlier) < 0)
+                .isPresent()) {
             at(worldAt(keep.deadline()), this::state);
         }
     }
@@ -122,7 +127,8 @@ public final class GuardProcess {
     private void killGuests(GuardPhase.Expiry expiry) {
         world.note(() -> machine + ": guard expires: " + expiry.detail());
         world.rule(machine.hasDevice ? "R5_WATCHDOG_FIRED" : "R5_GUARD_EXPIRED");
-        world.invariants.guard(new GuardStep.Expired(machine.name, expiry.incarnation(), machine.clock.boot(), machine.hasDevice, expiry.detail()));
+        world.invariants.guard(new GuardStep.Expired(
+                machine.name, expiry.incarnation(), machine.clock.boot(), machine.hasDevice, expiry.detail()));
         guests.killAll();
         if (services != null && services.isAlive()) {
             services.guardExpired(expiry);

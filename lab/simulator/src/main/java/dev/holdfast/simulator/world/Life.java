@@ -473,9 +473,7 @@ public final class Life extends Services {
         if (machine.guard == null || incarnation == null) {
             return;
         }
-        // These end the incarnation whatever its lease says.
-        if (state instanceof IncarnationState.Ended ended
-                && (ended.reason() == Lapsed.Reason.SUSPENDED || ended.reason() == Lapsed.Reason.STOPPED)) {
+        if (state instanceof IncarnationState.Ended ended && ended.reason() == Lapsed.Reason.SUSPENDED) {
             world.invariants.guard(new GuardStep.GivenUp(machine.name, incarnation));
         }
         machine.guard.take(new GuardInput.GiveUp(client, incarnation, "the services gave up"));
@@ -593,6 +591,7 @@ public final class Life extends Services {
 
     private void endGuests() {
         if (machine.guard != null) {
+            world.invariants.guard(new GuardStep.GivenUp(machine.name, incarnation));
             machine.guard.take(new GuardInput.StopNode(incarnation));
         }
         world.struck(Fault.NODE_STOPPED);

@@ -23,7 +23,10 @@ public sealed interface IncarnationInput {
     record GuardHoldsNone() implements IncarnationInput {}
 
     /** The node's disk agrees with the log. See {@link IncarnationRule#next}. */
-    record PastRead(IncarnationRule.Machine host, @Nullable Incarnation onLog, @Nullable Replaced replaced) implements IncarnationInput {}
+    record PastRead(
+            IncarnationRule.Machine host,
+            @Nullable Incarnation onLog,
+            @Nullable Replaced replaced) implements IncarnationInput {}
 
     /** The node's disk is an older image. */
     record DiskWentBack(String why) implements IncarnationInput {}

@@ -83,11 +83,14 @@ public final class IncarnationLifecycle {
         return switch (state) {
             case Current current -> whileCurrent(current, input);
             case Ended _, Failed _, Refused _ -> step(state);
-            case IncarnationState _ when input instanceof IncarnationInput.Unfit unfit -> step(new Refused(unfit.why(), unfit.isProvisional()));
-            case IncarnationState _ when input instanceof IncarnationInput.GuardLost lost -> step(new Failed(guardIsGone(lost)));
-            case ReadingLog _ -> input instanceof IncarnationInput.LogRead read
-                    ? step(new AskingGuard(read.known()), Action.ASK_TO_RESUME)
-                    : step(state);
+            case IncarnationState _
+            when input instanceof IncarnationInput.Unfit unfit -> step(new Refused(unfit.why(), unfit.isProvisional()));
+            case IncarnationState _
+            when input instanceof IncarnationInput.GuardLost lost -> step(new Failed(guardIsGone(lost)));
+            case ReadingLog _ ->
+                input instanceof IncarnationInput.LogRead read
+                        ? step(new AskingGuard(read.known()), Action.ASK_TO_RESUME)
+                        : step(state);
             case AskingGuard asking -> askingGuard(asking, input);
             case ReadingPast reading -> readingPast(reading, input);
             case AwaitingGuard awaiting -> awaitingGuard(awaiting, input);
@@ -100,13 +103,16 @@ public final class IncarnationLifecycle {
                     ? step(new Failed("incarnation " + held + " ended while its services were away"), Action.GIVE_UP)
                     : step(new Resuming(held), Action.RESUME, Action.CHECK_GUARD);
         }
-        return input instanceof IncarnationInput.GuardHoldsNone ? step(new ReadingPast(), Action.READ_PAST) : step(state);
+        return input instanceof IncarnationInput.GuardHoldsNone
+                ? step(new ReadingPast(), Action.READ_PAST)
+                : step(state);
     }
 
     private static Step readingPast(ReadingPast state, IncarnationInput input) {
         if (input instanceof IncarnationInput.PastRead past) {
             return switch (IncarnationRule.next(past.host(), past.onLog(), past.replaced())) {
-                case IncarnationRule.Next.Begin begin -> step(new AwaitingGuard(begin.incarnation()), Action.CHECK_GUARD);
+                case IncarnationRule.Next.Begin begin ->
+                    step(new AwaitingGuard(begin.incarnation()), Action.CHECK_GUARD);
                 case IncarnationRule.Next.Refuse refuse -> step(new Refused(refuse.reason(), false));
             };
         }
@@ -128,16 +134,25 @@ public final class IncarnationLifecycle {
         return switch (input) {
             case IncarnationInput.LeaseLost lost -> lapse(lost.reason(), lost.detail());
             case IncarnationInput.GuardExpired expired ->
-                lapse(expired.cause() == Lapse.LEASE_OVER ? Lapsed.Reason.LEASE_EXPIRED : Lapsed.Reason.GUARD_EXPIRED, expired.detail());
+                lapse(
+                        expired.cause() == Lapse.LEASE_OVER ? Lapsed.Reason.LEASE_EXPIRED : Lapsed.Reason.GUARD_EXPIRED,
+                        expired.detail());
             case IncarnationInput.GuardLost lost -> lapse(Lapsed.Reason.GUARD_LOST, guardIsGone(lost));
-            case IncarnationInput.Fenced(NodeFenced fence) when fence.ends(fence.node(), state.incarnation()) ->
+            case IncarnationInput.Fenced(NodeFenced fence)
+            when fence.ends(fence.node(), state.incarnation()) ->
                 lapse(Lapsed.Reason.LEASE_EXPIRED, "the log says that it is fenced: " + fence.proof());
-            case IncarnationInput.GuardChecked guard when state instanceof Resuming -> guard.isArmed()
-                    ? step(new Running(state.incarnation()), Action.START_HEARTBEATS)
-                    : step(new Failed("incarnation " + state.incarnation() + " ended while it was resumed"), Action.GIVE_UP);
-            case IncarnationInput.Stop stop when state instanceof Running ->
+            case IncarnationInput.GuardChecked guard
+            when state instanceof Resuming ->
+                guard.isArmed()
+                        ? step(new Running(state.incarnation()), Action.START_HEARTBEATS)
+                        : step(
+                                new Failed("incarnation " + state.incarnation() + " ended while it was resumed"),
+                                Action.GIVE_UP);
+            case IncarnationInput.Stop stop
+            when state instanceof Running ->
                 step(new Stopping(state.incarnation(), stop.why()), Action.END_GUESTS_AND_DISARM);
-            case IncarnationInput.GuestsEnded guests when state instanceof Stopping stopping -> stopped(stopping, guests.isDisarmed());
+            case IncarnationInput.GuestsEnded guests
+            when state instanceof Stopping stopping -> stopped(stopping, guests.isDisarmed());
             case IncarnationInput _ -> step(state);
         };
     }

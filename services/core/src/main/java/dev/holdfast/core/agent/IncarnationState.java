@@ -5,7 +5,7 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.NodeState;
 import org.jspecify.annotations.NullMarked;
 
-/** Where one attempt of the heartbeat service stands, to begin or resume an incarnation. {@link IncarnationLifecycle} has the transitions. */
+/** Where one attempt to begin or resume an incarnation stands. {@link IncarnationLifecycle} has the transitions. */
 @NullMarked
 public sealed interface IncarnationState {
 

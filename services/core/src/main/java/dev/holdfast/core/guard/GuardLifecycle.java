@@ -67,7 +67,10 @@ public final class GuardLifecycle {
     public record Now(Duration lease, Duration witness) {}
 
     /** @param denial null unless the input is a request that was refused */
-    public record Step(GuardState state, List<GuardAction> actions, @Nullable Denial denial) {}
+    public record Step(
+            GuardState state,
+            List<GuardAction> actions,
+            @Nullable Denial denial) {}
 
     private final Duration now;
     private final Duration witnessNow;
@@ -120,7 +123,8 @@ public final class GuardLifecycle {
             case GuardInput.DeviceFed fed -> keepUntil(fed.renewal(), fed.deadline());
             case GuardInput.CheckIn checkIn -> checkIn(checkIn.incarnation());
             case GuardInput.Resume resume -> resume(resume.client());
-            case GuardInput.StopNode stop -> sessionOf(stop.incarnation()).ifPresent(session -> set(session.stopping()));
+            case GuardInput.StopNode stop ->
+                sessionOf(stop.incarnation()).ifPresent(session -> set(session.stopping()));
             case GuardInput.Disarm disarm -> disarm(disarm);
             case GuardInput.GiveUp giveUp -> giveUp(giveUp);
             case GuardInput.Acknowledge acknowledge -> acknowledge(acknowledge.incarnation());
@@ -156,12 +160,14 @@ public final class GuardLifecycle {
     }
 
     private void announce(GuardInput.Announce announce) {
-        GuardSession session = heardFrom(announce.client(), announce.incarnation()).orElse(null);
+        GuardSession session =
+                heardFrom(announce.client(), announce.incarnation()).orElse(null);
         if (session == null) {
             return;
         }
         GuardLease lease = session.lease();
-        if (state.isGuarding() && session.services().isRecoverySilent(session.announcedLease().wd(), now)) {
+        if (state.isGuarding()
+                && session.services().isRecoverySilent(session.announcedLease().wd(), now)) {
             deny(Refusal.RECOVERY_SILENT, "the recovery service does not check in");
             return;
         }
@@ -192,7 +198,8 @@ public final class GuardLifecycle {
             return;
         }
         GuardLease lease = session.announcedLease();
-        set(session.with(session.services().checkedIn(now)).with(lease.fed(arm.until().minus(now), arm.wd(), now)));
+        set(session.with(session.services().checkedIn(now))
+                .with(lease.fed(arm.until().minus(now), arm.wd(), now)));
         if (lease.isOutdated(arm.until().minus(now))) {
             deny(Refusal.LEASE_TOO_SHORT, "the lease has changed since this feeding");
         } else {
@@ -210,7 +217,8 @@ public final class GuardLifecycle {
             return Optional.of(new Denial(Refusal.ALREADY_ARMED, "incarnation " + newest + " is armed"));
         }
         if (newest != null && !arm.incarnation().isNewerThan(newest)) {
-            return Optional.of(new Denial(Refusal.NOT_NEWER, "incarnation " + arm.incarnation() + " is not newer than " + newest));
+            return Optional.of(
+                    new Denial(Refusal.NOT_NEWER, "incarnation " + arm.incarnation() + " is not newer than " + newest));
         }
         return denialOfTimes(arm.until().minus(now), arm.wd())
                 .or(() -> state.phase() instanceof Killing
@@ -220,11 +228,13 @@ public final class GuardLifecycle {
 
     private static Optional<Denial> denialOfTimes(Duration left, Duration wd) {
         if (wd.compareTo(SHORTEST_WD) < 0 || wd.compareTo(LONGEST_WD) > 0) {
-            return Optional.of(new Denial(Refusal.INVALID, "wd: " + wd + " is not within " + SHORTEST_WD + " to " + LONGEST_WD));
+            return Optional.of(
+                    new Denial(Refusal.INVALID, "wd: " + wd + " is not within " + SHORTEST_WD + " to " + LONGEST_WD));
         }
         return left.compareTo(wd) > 0
                 ? Optional.empty()
-                : Optional.of(new Denial(Refusal.LEASE_TOO_SHORT, "the lease ends in " + left + ", which is not more than WD " + wd));
+                : Optional.of(new Denial(
+                        Refusal.LEASE_TOO_SHORT, "the lease ends in " + left + ", which is not more than WD " + wd));
     }
 
     private void feed(GuardInput.Feed feed) {
@@ -267,7 +277,9 @@ public final class GuardLifecycle {
             return;
         }
         set(session.withRenewal(renewal.deadline()));
-        state = state.phase() instanceof AwaitingServices ? state.in(new AwaitingServices(deadline)) : state.armedUntil(deadline);
+        state = state.phase() instanceof AwaitingServices
+                ? state.in(new AwaitingServices(deadline))
+                : state.armedUntil(deadline);
         actions.add(new GuardAction.KeepUntil(deadline, renewal.wd()));
     }
 
@@ -281,7 +293,8 @@ public final class GuardLifecycle {
         if (state.phase() instanceof AwaitingServices(Duration deadline)) {
             GuardSession session = state.guarded();
             state = state.in(new Armed(deadline))
-                    .with(session.withClient(client).with(session.services().spoke(now).checkedIn(now)));
+                    .with(session.withClient(client)
+                            .with(session.services().spoke(now).checkedIn(now)));
         } else if (state.isGuarding()) {
             deny(Refusal.ALREADY_ARMED, "the services of incarnation " + state.newest() + " are still connected");
         } else {
@@ -330,7 +343,9 @@ public final class GuardLifecycle {
         } else {
             // From here on, the guard judges the disks itself.
             state = state.in(new AwaitingServices(deadline))
-                    .with(session.withClient(GuardSession.NO_CLIENT).withAsksPaused(false).with(session.services().ended()));
+                    .with(session.withClient(GuardSession.NO_CLIENT)
+                            .withAsksPaused(false)
+                            .with(session.services().ended()));
         }
     }
 
@@ -366,13 +381,18 @@ public final class GuardLifecycle {
         GuardSession session = state.guarded();
         ServicesWatch services = session.services().at(now);
         if (!session.asksPaused()) {
-            ServicesState said = services.state() == ServicesState.RESTARTING && due.diskHangs() ? ServicesState.DISK_HANGS : services.state();
-            actions.add(new GuardAction.SendAsk(session.announcedLease().ask(session.incarnation(), now, due.clock(), said)));
+            ServicesState said = services.state() == ServicesState.RESTARTING && due.diskHangs()
+                    ? ServicesState.DISK_HANGS
+                    : services.state();
+            actions.add(new GuardAction.SendAsk(
+                    session.announcedLease().ask(session.incarnation(), now, due.clock(), said)));
         }
         boolean isConnected = state.phase() instanceof Armed;
         if (isConnected && services.heartbeatHangs(now)) {
             actions.add(new GuardAction.KillServices("they stand still"));
-        } else if (isConnected && due.hasRecovery() && services.mayRestartRecovery(session.announcedLease().wd(), now)) {
+        } else if (isConnected
+                && due.hasRecovery()
+                && services.mayRestartRecovery(session.announcedLease().wd(), now)) {
             services = services.recoveryRestarted(now);
             actions.add(new GuardAction.KillRecovery());
         }
@@ -399,7 +419,8 @@ public final class GuardLifecycle {
     }
 
     private Optional<GuardSession> sessionOf(Incarnation incarnation) {
-        return Optional.ofNullable(state.session()).filter(session -> session.incarnation().equals(incarnation));
+        return Optional.ofNullable(state.session())
+                .filter(session -> session.incarnation().equals(incarnation));
     }
 
     private @Nullable Expiry lastExpiry() {
@@ -410,7 +431,8 @@ public final class GuardLifecycle {
     }
 
     private boolean isExiting() {
-        return state.phase() instanceof GuardPhase.Exited || state.phase() instanceof Killing killing && killing.exits();
+        return state.phase() instanceof GuardPhase.Exited
+                || state.phase() instanceof Killing killing && killing.exits();
     }
 
     private void set(@Nullable GuardSession session) {

@@ -61,7 +61,9 @@ public record GuardState(
     }
 
     public int promisesNeeded() {
-        return peers == null ? 1 : Math.max(1, GuardLease.promisesNeeded(peers.voters().size()));
+        return peers == null
+                ? 1
+                : Math.max(1, GuardLease.promisesNeeded(peers.voters().size()));
     }
 
     /** Whether promises alone would keep the lease now. */
@@ -84,16 +86,21 @@ public record GuardState(
 
     /** Empty if the guard is armed for that incarnation, and its lease is not over (rule R9). */
     public Optional<Denial> denialUnlessArmed(Incarnation incarnation, Duration now) {
-        return Optional.ofNullable(switch (phase) {
-            case GuardPhase.Guarding guarding when now.compareTo(guarding.deadline()) >= 0 ->
-                new Denial(Refusal.EXPIRED, "incarnation " + newest + " was not fed in time");
-            case GuardPhase.Guarding _ when !incarnation.equals(newest) ->
-                new Denial(Refusal.OTHER_INCARNATION, "the armed incarnation is " + newest + ", not " + incarnation);
-            case GuardPhase.Guarding _ -> null;
-            case GuardPhase.Killing killing -> notArmed(killing.expiry());
-            case GuardPhase.Expired expired -> notArmed(expired.expiry());
-            case GuardPhase.Unarmed _, GuardPhase.Exited _ -> notArmed(null);
-        });
+        return Optional.ofNullable(
+                switch (phase) {
+                    case GuardPhase.Guarding guarding
+                    when now.compareTo(guarding.deadline()) >= 0 ->
+                        new Denial(Refusal.EXPIRED, "incarnation " + newest + " was not fed in time");
+                    case GuardPhase.Guarding _
+                    when !incarnation.equals(newest) ->
+                        new Denial(
+                                Refusal.OTHER_INCARNATION,
+                                "the armed incarnation is " + newest + ", not " + incarnation);
+                    case GuardPhase.Guarding _ -> null;
+                    case GuardPhase.Killing killing -> notArmed(killing.expiry());
+                    case GuardPhase.Expired expired -> notArmed(expired.expiry());
+                    case GuardPhase.Unarmed _, GuardPhase.Exited _ -> notArmed(null);
+                });
     }
 
     /** Empty if that connection has armed or resumed that incarnation, and its lease is not over. */
@@ -119,7 +126,8 @@ public record GuardState(
                 ? new Denial(Refusal.NOT_ARMED, "nothing is armed")
                 : new Denial(
                         Refusal.EXPIRED,
-                        "incarnation " + expiry.incarnation() + " expired (" + expiry.cause() + "): " + expiry.detail());
+                        "incarnation " + expiry.incarnation() + " expired (" + expiry.cause() + "): "
+                                + expiry.detail());
     }
 
     public GuardState in(GuardPhase next) {

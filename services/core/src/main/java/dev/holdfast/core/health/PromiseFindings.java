@@ -114,7 +114,10 @@ public final class PromiseFindings {
     /** Whether the node's guard reaches that voter's guard on no path, however that began. */
     public static boolean hasNoPath(ClusterState state, NodeState node, String voter) {
         PeerPaths paths = paths(node).get(voter);
-        return state.hasRules(RulesVersion.V5) && paths != null && paths.working() == 0 && state.node(voter).isLive();
+        return state.hasRules(RulesVersion.V5)
+                && paths != null
+                && paths.working() == 0
+                && state.node(voter).isLive();
     }
 
     /**
@@ -126,9 +129,10 @@ public final class PromiseFindings {
         if (voters <= Majority.WITNESSES + 1 || spare > 0) {
             return Optional.empty();
         }
-        return Optional.of(spare == 0
-                ? "if one more voter fails, too few are left to promise, and guests end if the log then stalls for longer than the lease"
-                : "too few voters are left to promise, so guests end if the log stalls for longer than the lease");
+        return Optional.of(
+                spare == 0
+                        ? "if one more voter fails, too few are left to promise, and guests end if the log stalls for a whole lease"
+                        : "too few voters are left to promise, so guests end if the log stalls for a whole lease");
     }
 
     /**

@@ -51,7 +51,9 @@ public record HostNetworks(List<String> networks) {
         cards.stream().filter(card -> card.has(own)).forEach(card -> networksOfCard.put(card.hardware(), 1));
         Map<String, Integer> rank = new HashMap<>();
         cardByNetwork.forEach((network, card) -> rank.put(network, networksOfCard.merge(card, 1, Integer::sum)));
-        return new HostNetworks(cardByNetwork.keySet().stream().sorted(Comparator.comparing(rank::get)).toList());
+        return new HostNetworks(cardByNetwork.keySet().stream()
+                .sorted(Comparator.comparing(rank::get))
+                .toList());
     }
 
     /** Those in a range that a person has chosen, on whatever interface. */

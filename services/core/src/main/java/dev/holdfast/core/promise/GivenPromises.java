@@ -84,7 +84,9 @@ public final class GivenPromises {
         long acked = Math.max(ackedSeq, notice.ackedSeq());
         boolean mayRelease = notice.seq() - acked <= MOST_UNACKNOWLEDGED;
         return new GivenPromises(
-                mayRelease ? changed(promise -> promise.beforeHeartbeat(notice.seq(), acked, now)) : peers, refused, acked);
+                mayRelease ? changed(promise -> promise.beforeHeartbeat(notice.seq(), acked, now)) : peers,
+                refused,
+                acked);
     }
 
     private Peer peerAfter(String node, Ask ask, Duration now) {

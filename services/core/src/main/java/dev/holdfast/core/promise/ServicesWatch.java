@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record ServicesWatch(
-        Duration spokeAt, Announced announced, long backWith, Duration checkedInAt, @Nullable Duration recoveryRestartedAt) {
+        Duration spokeAt,
+        Announced announced,
+        long backWith,
+        Duration checkedInAt,
+        @Nullable Duration recoveryRestartedAt) {
 
     private static final Duration AWAY = Duration.ofSeconds(3);
     private static final Duration HUNG = Duration.ofSeconds(20);
@@ -40,7 +44,8 @@ public record ServicesWatch(
     }
 
     public ServicesWatch announced(HeartbeatNotice notice, Duration now) {
-        Announced next = new Announced(now, notice.times().span(), notice.seq(), Math.max(announced.ackedSeq(), notice.ackedSeq()));
+        Announced next = new Announced(
+                now, notice.times().span(), notice.seq(), Math.max(announced.ackedSeq(), notice.ackedSeq()));
         return new ServicesWatch(spokeAt, next, backWith, checkedInAt, recoveryRestartedAt);
     }
 
@@ -83,7 +88,8 @@ public record ServicesWatch(
     public boolean mayRestartRecovery(Duration wd, Duration now) {
         return isRecoverySilent(wd, now)
                 && isLonger(now.minus(checkedInAt), HUNG, announced.span())
-                && (recoveryRestartedAt == null || now.minus(recoveryRestartedAt).compareTo(BETWEEN_RESTARTS) >= 0);
+                && (recoveryRestartedAt == null
+                        || now.minus(recoveryRestartedAt).compareTo(BETWEEN_RESTARTS) >= 0);
     }
 
     private static boolean isLonger(Duration time, Duration one, Duration other) {

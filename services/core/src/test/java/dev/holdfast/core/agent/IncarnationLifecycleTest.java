@@ -33,9 +33,10 @@ class IncarnationLifecycleTest {
     private static final Incarnation FIRST = new Incarnation(1, 1);
     private static final Incarnation SECOND = new Incarnation(1, 2);
     private static final IncarnationRule.Machine NEW_HOST = new IncarnationRule.Machine("host", "boot", null);
-    private static final List<IncarnationState> CURRENT = List.of(new Resuming(SECOND), new Running(SECOND), new Stopping(SECOND, "asked"));
-    private static final List<IncarnationState> BEFORE =
-            List.of(new ReadingLog(), new AskingGuard(NodeState.absent("a")), new ReadingPast(), new AwaitingGuard(FIRST));
+    private static final List<IncarnationState> CURRENT =
+            List.of(new Resuming(SECOND), new Running(SECOND), new Stopping(SECOND, "asked"));
+    private static final List<IncarnationState> BEFORE = List.of(
+            new ReadingLog(), new AskingGuard(NodeState.absent("a")), new ReadingPast(), new AwaitingGuard(FIRST));
 
     private IncarnationState state = new ReadingLog();
 
@@ -45,8 +46,10 @@ class IncarnationLifecycleTest {
         assertThat(take(new IncarnationInput.LogRead(NodeState.absent("a")))).containsExactly(Action.ASK_TO_RESUME);
         assertThat(take(new IncarnationInput.GuardHoldsNone())).containsExactly(Action.READ_PAST);
         assertThat(take(new IncarnationInput.PastRead(NEW_HOST, null, null))).containsExactly(Action.CHECK_GUARD);
-        assertThat(take(new IncarnationInput.GuardChecked(false, false))).containsExactly(Action.WAIT, Action.CHECK_GUARD);
-        assertThat(take(new IncarnationInput.GuardChecked(false, true))).containsExactly(Action.BEGIN, Action.START_HEARTBEATS);
+        assertThat(take(new IncarnationInput.GuardChecked(false, false)))
+                .containsExactly(Action.WAIT, Action.CHECK_GUARD);
+        assertThat(take(new IncarnationInput.GuardChecked(false, true)))
+                .containsExactly(Action.BEGIN, Action.START_HEARTBEATS);
         assertThat(state).isEqualTo(new Running(FIRST));
     }
 
@@ -71,7 +74,8 @@ class IncarnationLifecycleTest {
         cluster.crashUntilFenced("a");
         state = new AskingGuard(cluster.node("a"));
 
-        assertThat(take(new IncarnationInput.GuardHolds(cluster.node("a").incarnation()))).containsExactly(Action.GIVE_UP);
+        assertThat(take(new IncarnationInput.GuardHolds(cluster.node("a").incarnation())))
+                .containsExactly(Action.GIVE_UP);
         assertThat(state).isInstanceOf(Failed.class);
     }
 
@@ -111,7 +115,9 @@ class IncarnationLifecycleTest {
             lapses.forEach((lapse, reason) -> {
                 state = current;
                 assertThat(take(lapse)).containsExactly(Action.STOP_HEARTBEATS, Action.GIVE_UP, Action.REPORT);
-                assertThat(state).isInstanceOfSatisfying(Ended.class, ended -> assertThat(ended.reason()).isEqualTo(reason));
+                assertThat(state)
+                        .isInstanceOfSatisfying(
+                                Ended.class, ended -> assertThat(ended.reason()).isEqualTo(reason));
                 assertThat(take(new IncarnationInput.GuardChecked(true, false))).isEmpty();
                 assertThat(take(new IncarnationInput.GuestsEnded(true))).isEmpty();
             });
@@ -121,7 +127,8 @@ class IncarnationLifecycleTest {
     @Test
     void theFenceOfAnEarlierIncarnationEndsNothing() {
         state = new Running(SECOND);
-        assertThat(take(new IncarnationInput.Fenced(new NodeFenced("a", FIRST, "silent")))).isEmpty();
+        assertThat(take(new IncarnationInput.Fenced(new NodeFenced("a", FIRST, "silent"))))
+                .isEmpty();
     }
 
     @ParameterizedTest

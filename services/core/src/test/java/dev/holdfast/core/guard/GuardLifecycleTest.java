@@ -57,7 +57,8 @@ class GuardLifecycleTest {
         begin(FIRST);
 
         assertThat(take(arming(FIRST)))
-                .containsExactly(new GuardAction.PersistArmed(FIRST), new GuardAction.KeepUntil(TIMING.lease(), TIMING.wd()));
+                .containsExactly(
+                        new GuardAction.PersistArmed(FIRST), new GuardAction.KeepUntil(TIMING.lease(), TIMING.wd()));
         assertThat(state.denialOfStart(FIRST, now)).isEmpty();
         assertThat(state.denialOfStart(SECOND, now)).isPresent();
         assertThat(state.denialOfStart(FIRST, TIMING.lease())).isPresent();
@@ -119,7 +120,9 @@ class GuardLifecycleTest {
     void onlyTheConnectionThatHoldsTheIncarnationRenewsOrEndsIt() {
         arm();
         pass(2);
-        assertRefused(new GuardInput.Feed(OTHER_CLIENT, FIRST, TIMING.lease(), TIMING.wd()), Refusal.NOT_THE_ARMING_CONNECTION);
+        assertRefused(
+                new GuardInput.Feed(OTHER_CLIENT, FIRST, TIMING.lease(), TIMING.wd()),
+                Refusal.NOT_THE_ARMING_CONNECTION);
         assertRefused(new GuardInput.GiveUp(OTHER_CLIENT, FIRST, "no"), Refusal.NOT_THE_ARMING_CONNECTION);
         assertRefused(new GuardInput.Disarm(OTHER_CLIENT, FIRST, 0), Refusal.NOT_THE_ARMING_CONNECTION);
         assertRefused(new GuardInput.Begin(OTHER_CLIENT, SECOND), Refusal.ALREADY_ARMED);
@@ -146,7 +149,8 @@ class GuardLifecycleTest {
     @Test
     void aHeartbeatThatNamesAShorterLeaseBringsTheDeadlineForward() {
         arm();
-        take(new GuardInput.Announce(CLIENT, FIRST, new HeartbeatNotice(2, 1, Timing.RAPID.lease(), PromiseTimes.of(Timing.RAPID))));
+        take(new GuardInput.Announce(
+                CLIENT, FIRST, new HeartbeatNotice(2, 1, Timing.RAPID.lease(), PromiseTimes.of(Timing.RAPID))));
         assertThat(state.phase()).isEqualTo(new Armed(Timing.RAPID.lease()));
     }
 
@@ -185,7 +189,9 @@ class GuardLifecycleTest {
         arm();
         take(new GuardInput.GiveUp(CLIENT, FIRST, "fenced"));
         pass(9);
-        assertThat(take(new GuardInput.OtherRequest())).as("after the guard itself stood still").isEmpty();
+        assertThat(take(new GuardInput.OtherRequest()))
+                .as("after the guard itself stood still")
+                .isEmpty();
         assertThat(take(new GuardInput.Acknowledge(FIRST))).isEmpty();
         assertThat(state.nextTimer()).isEmpty();
     }
@@ -201,7 +207,9 @@ class GuardLifecycleTest {
 
         assertThat(state.denialUnlessArmedBy(OTHER_CLIENT, FIRST, now)).isEmpty();
         take(new GuardInput.Announce(OTHER_CLIENT, FIRST, notice(2, 1)));
-        assertThat(ask().services()).as("before a new heartbeat is acknowledged").isEqualTo(ServicesState.RESTARTING);
+        assertThat(ask().services())
+                .as("before a new heartbeat is acknowledged")
+                .isEqualTo(ServicesState.RESTARTING);
         take(new GuardInput.Announce(OTHER_CLIENT, FIRST, notice(3, 2)));
         assertThat(ask().services()).isEqualTo(ServicesState.RUNNING);
     }
@@ -249,7 +257,8 @@ class GuardLifecycleTest {
         assertThat(take(new GuardInput.Promised("stranger", ask))).isEmpty();
         take(new GuardInput.Promised("b", ask));
 
-        assertThat(state.phase()).isEqualTo(new AwaitingServices(ask.sentAt().plus(TIMES.span()).minus(TIMING.wd())));
+        assertThat(state.phase())
+                .isEqualTo(new AwaitingServices(ask.sentAt().plus(TIMES.span()).minus(TIMING.wd())));
     }
 
     @Test
@@ -262,12 +271,15 @@ class GuardLifecycleTest {
 
         assertThat(take(new GuardInput.AskDue(now, true, false)))
                 .singleElement()
-                .isInstanceOfSatisfying(GuardAction.SendAsk.class, send -> assertThat(send.ask().services()).isEqualTo(ServicesState.DISK_HANGS));
+                .isInstanceOfSatisfying(
+                        GuardAction.SendAsk.class,
+                        send -> assertThat(send.ask().services()).isEqualTo(ServicesState.DISK_HANGS));
     }
 
     @Test
     void itPromisesOnlyWhileItIsArmedAndTheLogKnowsOfThePromise() {
-        GuardInput asked = new GuardInput.Asked("b", new Ask(FIRST, now, TIMES.span(), TIMES.duration(), now, ServicesState.RUNNING, false));
+        GuardInput asked = new GuardInput.Asked(
+                "b", new Ask(FIRST, now, TIMES.span(), TIMES.duration(), now, ServicesState.RUNNING, false));
         arm();
         assertThat(take(asked)).containsExactly(new GuardAction.AnswerAsk(false));
         announce(FIRST);
@@ -372,14 +384,18 @@ class GuardLifecycleTest {
 
     private void assertRefused(GuardInput input, Refusal reason) {
         GuardLifecycle.Step step = decide(input);
-        assertThat(Optional.ofNullable(step.denial()).map(GuardState.Denial::reason)).contains(reason);
+        assertThat(Optional.ofNullable(step.denial()).map(GuardState.Denial::reason))
+                .contains(reason);
         assertThat(step.actions()).isEmpty();
     }
 
     private void assertKills(List<GuardAction> actions, Lapse cause) {
         assertThat(actions)
                 .singleElement()
-                .isInstanceOfSatisfying(GuardAction.KillGuests.class, kill -> assertThat(Optional.ofNullable(kill.expiry()).map(GuardPhase.Expiry::cause)).contains(cause));
+                .isInstanceOfSatisfying(
+                        GuardAction.KillGuests.class,
+                        kill -> assertThat(Optional.ofNullable(kill.expiry()).map(GuardPhase.Expiry::cause))
+                                .contains(cause));
         assertThat(state.phase()).isInstanceOf(GuardPhase.Killing.class);
         assertThat(state.denialOfStart(FIRST, now)).isPresent();
     }

@@ -68,7 +68,14 @@ class GivenPromisesTest {
 
     @Test
     void theLongestTimingStillGetsItsPromises() {
-        Timing longest = new Timing("own", Timing.FAST.beat(), TimingRule.LONGEST_LEASE, TimingRule.LONGEST_WD, Timing.FAST.feed(), TimingRule.LONGEST_MARGIN, 0.0999);
+        Timing longest = new Timing(
+                "own",
+                Timing.FAST.beat(),
+                TimingRule.LONGEST_LEASE,
+                TimingRule.LONGEST_WD,
+                Timing.FAST.feed(),
+                TimingRule.LONGEST_MARGIN,
+                0.0999);
         assertThat(PromiseTimes.of(longest).duration()).isLessThan(GivenPromises.LONGEST_PROMISE);
     }
 

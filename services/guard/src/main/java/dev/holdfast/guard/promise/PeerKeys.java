@@ -62,7 +62,15 @@ final class PeerKeys {
         agreement.init(own.getPrivate());
         agreement.doPhase(KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(encoded)), true);
         byte[] secret = agreement.generateSecret();
-        byNode.put(other, new Peer(other, idOf(encoded), key, derive(secret, node, other), derive(secret, other, node), new HashMap<>()));
+        byNode.put(
+                other,
+                new Peer(
+                        other,
+                        idOf(encoded),
+                        key,
+                        derive(secret, node, other),
+                        derive(secret, other, node),
+                        new HashMap<>()));
     }
 
     void keepOnly(Set<String> nodes) {

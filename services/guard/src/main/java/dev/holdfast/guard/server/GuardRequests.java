@@ -63,10 +63,15 @@ final class GuardRequests {
             case Request.Resume _ -> resume(peer, asker);
             case Request.BeforeHeartbeat before -> announce(peer, before, asker);
             case Request.Arm arm -> arm(peer, arm, asker);
-            case Request.Feed feed -> feed(new GuardInput.Feed(peer.id(), feed.incarnation(), end(feed.lease()), feed.wd()), feed.lease(), asker);
+            case Request.Feed feed ->
+                feed(
+                        new GuardInput.Feed(peer.id(), feed.incarnation(), end(feed.lease()), feed.wd()),
+                        feed.lease(),
+                        asker);
             case Request.CheckIn checkIn -> checkIn(peer, checkIn.incarnation(), asker);
             case Request.PauseAsks pause -> confirm(new GuardInput.PauseAsks(peer.id(), pause.incarnation()), asker);
-            case Request.GiveUp giveUp -> confirm(new GuardInput.GiveUp(peer.id(), giveUp.incarnation(), giveUp.why()), asker);
+            case Request.GiveUp giveUp ->
+                confirm(new GuardInput.GiveUp(peer.id(), giveUp.incarnation(), giveUp.why()), asker);
             case Request.Acknowledge expired -> confirm(new GuardInput.Acknowledge(expired.incarnation()), asker);
             case Request.EndGuests end -> endGuests(end, asker);
             case Request.GuestsEnded ended -> done(() -> presence.guestsEnded(ended.incarnation()), asker);
@@ -78,16 +83,19 @@ final class GuardRequests {
             case Request.Thaw thaw -> guests.thaw(thaw.guest(), asker);
             case Request.AddHelper helper -> addHelper(helper.process(), asker);
             case Request.RemoveHelper helper -> done(() -> guard.helpers.remove(helper.process()), asker);
-            case Request.AskDevice _ -> parts.device().describe(!(guard.state().phase() instanceof GuardPhase.Killing), asker);
+            case Request.AskDevice _ ->
+                parts.device().describe(!(guard.state().phase() instanceof GuardPhase.Killing), asker);
             case Request.TestDevice test -> testDevice(peer, test, asker, now);
             case Request.AskStatus _ -> asker.answer(new Reply.Status(status(now)));
             case Request.AskPresent _ -> asker.answer(new Reply.Present(presence.present()));
             case Request.MayRun mayRun -> presence.mayRun(mayRun.incarnation(), mayRun.guests(), asker);
-            case Request.KeepFloor floor -> asker.answer(new Reply.Floor(presence.keepFloor(floor.guest(), floor.epoch())));
+            case Request.KeepFloor floor ->
+                asker.answer(new Reply.Floor(presence.keepFloor(floor.guest(), floor.epoch())));
             case Request.AskRunning _ -> asker.answer(new Reply.Running(presence.running(), roles.at(now)));
             case Request.HoldRoles held -> done(() -> roles.name(peer, held.roles(), now), asker);
             case Request.SetPeers set -> setPeers(set.peers(), asker, now);
-            case Request.KnowPeer know -> done(() -> parts.exchange().knowPeer(know.node(), know.contact(), now), asker);
+            case Request.KnowPeer know ->
+                done(() -> parts.exchange().knowPeer(know.node(), know.contact(), now), asker);
             case Request.WatchDisks disks -> done(() -> guard.disks.watch(disks), asker);
             case Request.AskPromises _ -> answerPromises(null, asker, now);
         }
@@ -127,7 +135,8 @@ final class GuardRequests {
             guard.services.holdsLease(peer);
             GuardSession session = guard.state().guarded();
             parts.log().say(session.incarnation() + " is resumed by " + peer.role() + " (" + peer.process() + ")");
-            asker.answer(new Reply.Resumed(presence.present(), session.services().announced().seq()));
+            asker.answer(new Reply.Resumed(
+                    presence.present(), session.services().announced().seq()));
         }
     }
 
@@ -142,9 +151,12 @@ final class GuardRequests {
 
     private void answerPromises(@Nullable GuardContact contact, Asker asker, Duration now) {
         GuardState state = guard.state();
-        GuardReport report = new GuardReport(guard.heard(), state.isCovered(now), parts.exchange().paths(now), contact);
-        Duration unacknowledged = state.isGuarding() ? state.guarded().announcedLease().unacknowledged(now) : Duration.ZERO;
-        asker.answer(new Reply.Promises(new PromiseStatus(report, untilDeadline(now), unacknowledged, state.isOnPromises(now))));
+        GuardReport report = new GuardReport(
+                guard.heard(), state.isCovered(now), parts.exchange().paths(now), contact);
+        Duration unacknowledged =
+                state.isGuarding() ? state.guarded().announcedLease().unacknowledged(now) : Duration.ZERO;
+        asker.answer(new Reply.Promises(
+                new PromiseStatus(report, untilDeadline(now), unacknowledged, state.isOnPromises(now))));
     }
 
     private void setPeers(PeerList list, Asker asker, Duration now) {
@@ -158,10 +170,13 @@ final class GuardRequests {
 
     private void arm(Connection peer, Request.Arm arm, Asker asker) {
         boolean wasArmed = guard.state().isGuarding();
-        Optional<Denial> denial = guard.take(new GuardInput.Arm(peer.id(), arm.incarnation(), end(arm.lease()), arm.wd()));
+        Optional<Denial> denial =
+                guard.take(new GuardInput.Arm(peer.id(), arm.incarnation(), end(arm.lease()), arm.wd()));
         if (denial.isEmpty() && !wasArmed) {
             guard.services.holdsLease(peer);
-            parts.log().say("armed for " + arm.incarnation() + " by " + peer.role() + " (" + peer.process() + "), WD " + arm.wd());
+            parts.log()
+                    .say("armed for " + arm.incarnation() + " by " + peer.role() + " (" + peer.process() + "), WD "
+                            + arm.wd());
         }
         answerFeeding(denial, arm.lease(), asker);
     }
@@ -208,7 +223,9 @@ final class GuardRequests {
 
     /** On the launcher's thread, just before the operating system is asked. */
     private boolean isStillPermitted(StartOrder order) {
-        return guard.state().denialUnlessArmed(order.incarnation(), parts.clock().now()).isEmpty();
+        return guard.state()
+                .denialUnlessArmed(order.incarnation(), parts.clock().now())
+                .isEmpty();
     }
 
     private void addHelper(ProcessIdentity helper, Asker asker) {
@@ -247,7 +264,9 @@ final class GuardRequests {
     }
 
     private Duration untilDeadline(Duration now) {
-        return guard.state().phase() instanceof GuardPhase.Guarding guarding ? guarding.deadline().minus(now) : Duration.ZERO;
+        return guard.state().phase() instanceof GuardPhase.Guarding guarding
+                ? guarding.deadline().minus(now)
+                : Duration.ZERO;
     }
 
     /** On the lease clock, which is read first: a pause between the two readings then shortens the lease. */

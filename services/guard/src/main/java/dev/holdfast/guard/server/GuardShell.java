@@ -73,8 +73,12 @@ final class GuardShell {
         this.witnessClock = WitnessClock.startingAt(parts.machine().read(), parts.machine());
         this.markers = new MarkerSearch(parts.identity().machine());
         this.state = GuardState.atStart(
-                parts.device().exists(), parts.armedFile().read(), parts.exchange().heardEarlier(), witnessClock.now());
-        this.sweep = new Sweep(parts.identity().process(), markers, List.of(), parts.clock().now());
+                parts.device().exists(),
+                parts.armedFile().read(),
+                parts.exchange().heardEarlier(),
+                witnessClock.now());
+        this.sweep = new Sweep(
+                parts.identity().process(), markers, List.of(), parts.clock().now());
     }
 
     GuardState state() {
@@ -150,7 +154,9 @@ final class GuardShell {
         if (expiry != null) {
             disks.rest();
             lastExpiry = "incarnation " + expiry.incarnation() + ": " + expiry.detail();
-            parts.log().say("expired (" + expiry.cause() + "), " + lastExpiry + "; killing " + begun.killed().size() + " processes");
+            parts.log()
+                    .say("expired (" + expiry.cause() + "), " + lastExpiry + "; killing "
+                            + begun.killed().size() + " processes");
             parts.news().accept(new Reply.Expiring(expiry.incarnation(), expiry.cause(), expiry.detail()));
         }
     }
@@ -177,21 +183,29 @@ final class GuardShell {
         }
         parts.guests().tick(now);
         Sweep open = sweep;
-        if (open != null && now.compareTo(open.nextLook()) >= 0 && open.look(now) && parts.guests().isEmpty()) {
+        if (open != null
+                && now.compareTo(open.nextLook()) >= 0
+                && open.look(now)
+                && parts.guests().isEmpty()) {
             guestsAreDead(List.copyOf(open.killed()));
         }
     }
 
     private void askForPromises(Duration now) {
         nextAsk = now.plus(state.guarded().announcedLease().times().interval());
-        Duration clock = WitnessClock.startingAt(presence.present().clockOrigin(), parts.machine()).now();
+        Duration clock = WitnessClock.startingAt(presence.present().clockOrigin(), parts.machine())
+                .now();
         take(new GuardInput.AskDue(clock, disks.hangs(), services.hasRecovery()));
         if (state.isGuarding()) {
             disks.servicesAre(state.guarded().services().state());
         }
         if (state.isGuarding() && state.isOnPromises(now) != wasOnPromises) {
             wasOnPromises = !wasOnPromises;
-            parts.log().say(wasOnPromises ? "no heartbeat is acknowledged: the guests run on promises" : "the guests no longer run on promises");
+            parts.log()
+                    .say(
+                            wasOnPromises
+                                    ? "no heartbeat is acknowledged: the guests run on promises"
+                                    : "the guests no longer run on promises");
         }
     }
 

@@ -6,22 +6,18 @@ import dev.holdfast.core.agent.IncarnationLifecycle;
 import dev.holdfast.core.agent.IncarnationLifecycle.Action;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.IncarnationState;
-import dev.holdfast.core.agent.Pulse;
 import dev.holdfast.core.agent.SeenBeats;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.SettingsRule;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.event.WatchdogEvent;
 import dev.holdfast.core.guard.Refusal;
-import dev.holdfast.core.guard.WatchdogDevice;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.NodeMessage;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.node.Timing;
-import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.Answer;
@@ -30,7 +26,6 @@ import dev.holdfast.guard.protocol.GuardStatus;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.guard.protocol.Reply;
-import dev.holdfast.heartbeat.Announcer;
 import dev.holdfast.heartbeat.BeatFiling;
 import dev.holdfast.heartbeat.BeatLog;
 import dev.holdfast.heartbeat.BeatsFile;
@@ -96,30 +91,34 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
 
     private volatile IncarnationState state = new IncarnationState.ReadingLog();
     private volatile @Nullable Incarnation incarnation;
-    private volatile @Nullable Heart sender;
-    private volatile @Nullable Announcer announcer;
+    private volatile @Nullable HeartbeatSender sender;
 
     /** A resumed incarnation goes on with the clock of the process that began it. */
     private volatile WitnessClock witnessClock;
 
-    /** As the guard said with the guests of the current heartbeat. */
-    private volatile @Nullable NodeRoles roles;
-
-    private Optional<WatchdogDevice> device = Optional.empty();
     private Reply.@Nullable Resumed resumed;
     private @Nullable BeatFiling filing;
 
     /** Connects to log and guard; {@link #begin} does the rest. */
-    IncarnationShell(Surroundings dependencies, ClusterSettings settings, AgentGuard.Connector guards) throws IOException {
+    IncarnationShell(Surroundings dependencies, ClusterSettings settings, AgentGuard.Connector guards)
+            throws IOException {
         this.dependencies = dependencies;
         this.node = dependencies.facts().node();
         this.settings = settings;
         this.witnessClock = dependencies.witnessClock();
         this.guard = guards.connect(new GuardEvents());
-        this.producer = dependencies.clients().beats(Collections.max(List.of(settings.timing().lease(), SHORTEST_DELIVERY)));
+        this.producer = dependencies
+                .clients()
+                .beats(Collections.max(List.of(settings.timing().lease(), SHORTEST_DELIVERY)));
         this.peers = new GuardPeers(node, settings, guard, dependencies.guards(), dependencies.host());
         this.heartbeatLog = new BeatLog(
-                node, settings, dependencies.clients().reader("beats"), dependencies.decoder(), () -> witnessClock.now(), seen, this::heard);
+                node,
+                settings,
+                dependencies.clients().reader("beats"),
+                dependencies.decoder(),
+                () -> witnessClock.now(),
+                seen,
+                this::heard);
     }
 
     private void heard(Heartbeat heartbeat, long offset) {
@@ -182,7 +181,8 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
         String topicId = dependencies.log().topicId(TopicCatalogue.NODE_HEARTBEATS);
         if (!topicId.equals(settings.heartbeatTopicId())) {
             return new IncarnationInput.Unfit(
-                    "the heartbeat topic has id " + topicId + ", but the cluster was created with id " + settings.heartbeatTopicId()
+                    "the heartbeat topic has id " + topicId + ", but the cluster was created with id "
+                            + settings.heartbeatTopicId()
                             + ". Check the broker addresses, and whether the topic was recreated.",
                     false);
         }
@@ -199,9 +199,12 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
                 incarnation = held.present().incarnation();
                 yield new IncarnationInput.GuardHolds(held.present().incarnation());
             }
-            case Answer.Refused<Reply.Resumed> refused when refused.reason() == Refusal.NOT_ARMED -> new IncarnationInput.GuardHoldsNone();
-            case Answer.Refused<Reply.Resumed> refused when refused.reason() == Refusal.INVALID ->
-                new IncarnationInput.Unfit("its guard is of release 0.3 or older. Stop and start the whole node.", true);
+            case Answer.Refused<Reply.Resumed> refused
+            when refused.reason() == Refusal.NOT_ARMED -> new IncarnationInput.GuardHoldsNone();
+            case Answer.Refused<Reply.Resumed> refused
+            when refused.reason() == Refusal.INVALID ->
+                new IncarnationInput.Unfit(
+                        "its guard is of release 0.3 or older. Stop and start the whole node.", true);
             case Answer.Refused<Reply.Resumed> refused -> throw new IOException("cannot resume: " + refused.detail());
         };
     }
@@ -209,15 +212,19 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
     private IncarnationInput checkGuard() throws IOException {
         GuardStatus status = required(guard.status(), "cannot get the status of the guard");
         boolean isAtRest = status.state() == GuardStatus.State.UNARMED || status.state() == GuardStatus.State.EXPIRED;
-        return new IncarnationInput.GuardChecked(status.state() == GuardStatus.State.ARMED, isAtRest && status.guests() == 0);
+        return new IncarnationInput.GuardChecked(
+                status.state() == GuardStatus.State.ARMED, isAtRest && status.guests() == 0);
     }
 
     private void beginAnew() throws IOException, InterruptedException {
         prepareSender();
         AgentFacts facts = dependencies.facts();
         new IncarnationFile(facts.machine()).write(new IncarnationRule.Filed(facts.bootId(), current()));
-        Map<String, Long> orders = dependencies.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
-        required(guard.begin(new PresentIncarnation(current(), dependencies.clockOrigin(), orders)), "the guard refused incarnation " + current());
+        Map<String, Long> orders =
+                dependencies.log().ends(TopicCatalogue.GUEST_COMMANDS, TopicCatalogue.REPLICA_COMMANDS);
+        required(
+                guard.begin(new PresentIncarnation(current(), dependencies.clockOrigin(), orders)),
+                "the guard refused incarnation " + current());
         LOG.info("lease=none node={} incarnation={} begins", node, incarnation);
     }
 
@@ -228,17 +235,9 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
     }
 
     private Heart prepareSender() throws IOException {
-        device = required(guard.device(), "cannot use the watchdog device");
-        String watchdogType = device.map(WatchdogDevice::name).orElseGet(guard::kind);
-        Heart prepared = new Heart(
-                new Pulse(node, settings.heartbeatTopicId(), current(), dependencies.facts().bootId(), watchdogType, settings.version()),
-                timing(settings), dependencies.leaseClock(), witnessClock, seen, this::runningGuests, dependencies.pool(),
-                dependencies.host(), dependencies.hangingDisk(), writer(), guard, new SenderEvents());
-        announcer = new Announcer(guard, current(), dependencies.leaseClock());
-        prepared.nameRoles(() -> roles);
-        prepared.announceTo(announcer);
-        sender = prepared;
-        return prepared;
+        HeartbeatSender.Log log = new HeartbeatSender.Log(writer(), seen, witnessClock);
+        sender = new HeartbeatSender(dependencies, settings, current(), guard, log, new SenderEvents());
+        return sender();
     }
 
     private void startHeartbeats() {
@@ -247,7 +246,12 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
         }
         peers.begin(resumed != null);
         heartbeatLog.follow();
-        filing = new BeatFiling(node, new BeatsFile(dependencies.facts().machine()), sender()::newestAcknowledged, sender()::unacknowledged, seen);
+        filing = new BeatFiling(
+                node,
+                new BeatsFile(dependencies.facts().machine()),
+                sender()::newestAcknowledged,
+                sender()::unacknowledged,
+                seen);
         filing.begin();
         // The incarnation may have lapsed before there was a sender to stop.
         stopHeartbeats();
@@ -255,25 +259,13 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
     }
 
     private void stopHeartbeats() {
-        Heart running = sender;
-        if (running != null && state instanceof IncarnationState.Ended(Lapsed.Reason reason, String detail)) {
+        if (sender != null && state instanceof IncarnationState.Ended(Lapsed.Reason reason, String detail)) {
             if (reason == Lapsed.Reason.STOPPED) {
-                running.close();
+                sender().close();
             } else {
-                running.lapse(reason, detail);
+                sender().lapse(reason, detail);
             }
         }
-    }
-
-    /** Without an answer there is no heartbeat: one that names too much or too little puts the log in doubt. */
-    private Map<String, Long> runningGuests() {
-        Reply.Running running = guard.running().orThrow();
-        roles = running.roles();
-        return running.guests();
-    }
-
-    private Timing timing(ClusterSettings cluster) {
-        return device.map(present -> present.timingFor(cluster.timingOfNodes())).orElse(cluster.timingOfNodes());
     }
 
     private TopicWriter<NodeMessage> writer() {
@@ -288,7 +280,7 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
             dependencies.nodes().accept(next);
             heartbeatLog.watch(next);
             peers.take(next);
-            sender().take(next.version(), timing(next));
+            Objects.requireNonNull(sender).apply(next);
         } else if (!next.equals(settings)) {
             LOG.warn("This node does not apply settings v{}: {}", next.version(), refusal);
         }
@@ -304,18 +296,9 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
         peers.refuse(other, refuses);
     }
 
-    /** The guard stops feeding first, so that each heartbeat that says so was sent after the device's last feeding. */
     @Override
     public void watchdog(WatchdogEvent event) {
-        boolean begins = event instanceof WatchdogEvent.WatchdogTestBegun begun && begun.stopsFeeding(current());
-        if (device.isEmpty() || !(begins || event instanceof WatchdogEvent.WatchdogJudged)) {
-            return;
-        }
-        if (guard.testDevice(current(), begins) instanceof Answer.Refused<Reply.Done> refused) {
-            LOG.warn("Cannot {} the test of the watchdog device: {}", begins ? "begin" : "end", refused.detail());
-        } else {
-            sender().nameGuard(begins ? WatchdogDevice.notFed(device.get().name()) : device.get().name());
-        }
+        Objects.requireNonNull(sender).followTest(event);
     }
 
     /** The caller must not wait for the guard or the log. So it only stops the heartbeats, and {@link #awaitEnd} does the rest. */
@@ -333,7 +316,7 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
     }
 
     Heart sender() {
-        return Objects.requireNonNull(sender);
+        return Objects.requireNonNull(sender).heart;
     }
 
     /** What is left until the guard kills all guests; zero if it is not armed. Takes no lock. */
@@ -343,7 +326,9 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
 
     /** Empty unless the guard is armed. Takes no lock. */
     Optional<PromiseStatus> promises() {
-        return Optional.ofNullable(announcer).filter(_ -> state instanceof IncarnationState.Current).flatMap(Announcer::status);
+        return Optional.ofNullable(sender)
+                .filter(_ -> state instanceof IncarnationState.Current)
+                .flatMap(present -> present.announcer.status());
     }
 
     /** Waits for the end of this incarnation, and has the guard end its guests at once. */
@@ -358,7 +343,12 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
         if (ended.reason() == Lapsed.Reason.STOPPED) {
             LOG.info("lease=given-up node={} incarnation={} {}", node, incarnation, ended.detail());
         } else {
-            LOG.warn("lease=lapsed node={} incarnation={} reason={} {}", node, incarnation, ended.reason(), ended.detail());
+            LOG.warn(
+                    "lease=lapsed node={} incarnation={} reason={} {}",
+                    node,
+                    incarnation,
+                    ended.reason(),
+                    ended.detail());
         }
         for (Action action : actions) {
             carryOut(action);
@@ -382,17 +372,24 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
     }
 
     private IncarnationInput endGuestsAndDisarm() {
-        guard.endGuests(current(), state instanceof IncarnationState.Stopping stopping ? stopping.why() : "it has lapsed", END_GUESTS_TIMEOUT);
+        guard.endGuests(
+                current(),
+                state instanceof IncarnationState.Stopping stopping ? stopping.why() : "it has lapsed",
+                END_GUESTS_TIMEOUT);
         Answer<Reply.Done> answer = guard.disarm(current());
-        boolean isDisarmed = answer.isGiven() || answer.refusal().filter(Refusal.NOT_ARMED::equals).isPresent();
+        boolean isDisarmed = answer.isGiven()
+                || answer.refusal().filter(Refusal.NOT_ARMED::equals).isPresent();
         if (!isDisarmed) {
-            LOG.warn("Incarnation {} did not stop cleanly, because the guard was not disarmed: {}", incarnation, answer);
+            LOG.warn(
+                    "Incarnation {} did not stop cleanly, because the guard was not disarmed: {}", incarnation, answer);
         }
         return new IncarnationInput.GuestsEnded(isDisarmed);
     }
 
     private void giveUp() {
-        guard.giveUp(current(), state instanceof IncarnationState.Ended ended ? ended.detail() : "the log says that it has ended");
+        guard.giveUp(
+                current(),
+                state instanceof IncarnationState.Ended ended ? ended.detail() : "the log says that it has ended");
         guard.acknowledge(current());
     }
 
@@ -415,7 +412,7 @@ final class IncarnationShell implements DecisionNews.Listener, AutoCloseable {
 
     @Override
     public void close() {
-        Optional.ofNullable(sender).ifPresent(Heart::close);
+        Optional.ofNullable(sender).ifPresent(present -> present.heart.close());
         Optional.ofNullable(filing).ifPresent(BeatFiling::close);
         peers.close();
         heartbeatLog.close();

@@ -131,7 +131,9 @@ class IncarnationShellTest {
     void aGuardOfRelease03IsRefusedWithItsRemedy() {
         node.guard.refusals.put("resume", Refusal.INVALID);
 
-        assertThatThrownBy(shell::begin).isInstanceOf(Refused.class).hasMessageContaining("Stop and start the whole node");
+        assertThatThrownBy(shell::begin)
+                .isInstanceOf(Refused.class)
+                .hasMessageContaining("Stop and start the whole node");
     }
 
     @Test
@@ -178,7 +180,8 @@ class IncarnationShellTest {
     @Test
     void r1ANodeDoesNotBeginOnAnotherHeartbeatTopic() throws IOException {
         shell.close();
-        shell = new IncarnationShell(node.around, TestNode.settings(1, "cluster-1", "topic-0", Timing.FAST), node.guard);
+        shell = new IncarnationShell(
+                node.around, TestNode.settings(1, "cluster-1", "topic-0", Timing.FAST), node.guard);
 
         assertThatThrownBy(shell::begin).isInstanceOf(Refused.class).hasMessageContaining("topic-0");
 

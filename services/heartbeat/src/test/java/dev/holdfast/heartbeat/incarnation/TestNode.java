@@ -95,7 +95,10 @@ final class TestNode {
     /** The same with the key of its guard. */
     void putHeartbeat(String node, Incarnation incarnation, String key) {
         GuardReport report = new GuardReport(Map.of(), true, Map.of(), new GuardContact(key, List.of()));
-        log.put(TopicCatalogue.NODE_HEARTBEATS, node, heartbeat(node, incarnation).with(report));
+        log.put(
+                TopicCatalogue.NODE_HEARTBEATS,
+                node,
+                heartbeat(node, incarnation).with(report));
     }
 
     private static Heartbeat heartbeat(String node, Incarnation incarnation) {

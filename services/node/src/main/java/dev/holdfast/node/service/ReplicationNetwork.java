@@ -46,7 +46,8 @@ final class ReplicationNetwork implements AutoCloseable {
      */
     Optional<String> addressOf(String usual, List<HostInterface> cards) {
         List<String> addresses = cards.stream()
-                .flatMap(card -> new HostNetworks(card.addresses()).addresses().stream().sorted())
+                .flatMap(card ->
+                        new HostNetworks(card.addresses()).addresses().stream().sorted())
                 .toList();
         return own.newest().sharedWith(usual, addresses).stream().findFirst().map(HostNetworks.Shared::remote);
     }

@@ -138,7 +138,8 @@ final class GuardedServices implements AutoCloseable {
     private boolean arm() {
         guard.begin(new PresentIncarnation(LIFE, SystemClock.INSTANCE.read(), Map.of()));
         guard.beforeHeartbeat(LIFE, new HeartbeatNotice(1, 1, LEASE, new PromiseTimes(LEASE, LEASE, LEASE, WD)));
-        return guard.arm(LIFE, new TimeLeft(SystemClock.INSTANCE.read(), LEASE), WD).isGiven();
+        return guard.arm(LIFE, new TimeLeft(SystemClock.INSTANCE.read(), LEASE), WD)
+                .isGiven();
     }
 
     /** As a node does, it asks again a guard that is still loading its classes. */

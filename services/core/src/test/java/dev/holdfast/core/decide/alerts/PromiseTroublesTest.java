@@ -180,12 +180,14 @@ class PromiseTroublesTest {
     @Test
     void twoGuardsThatNeverHadAPathAreNotWellAndGetNoProfileRapid() {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "test"));
-        cluster.machine("a").guard = new GuardReport(Map.of(), true, Map.of("b", new PeerPaths(0, List.of()), "c", TWO), null);
+        cluster.machine("a").guard =
+                new GuardReport(Map.of(), true, Map.of("b", new PeerPaths(0, List.of()), "c", TWO), null);
         world.passes(2);
 
         cluster.read("cluster.settings", "cluster", cluster.settings(2, Timing.RAPID));
 
-        assertThat(health().headline()).isEqualTo("NOT WELL: A network path between the guards is lost: from a to b at every address.");
+        assertThat(health().headline())
+                .isEqualTo("NOT WELL: A network path between the guards is lost: from a to b at every address.");
         assertThat(cluster.last(ClusterEvent.SettingsRefused.class).reason()).contains("that of a does not reach b");
     }
 

@@ -38,7 +38,8 @@ class PromiseRulesTest {
     private static final Duration T = TIMING.silenceUntilFenced();
 
     private final Cluster cluster = Cluster.withDbOnA();
-    private final Map<String, GivenPromises> guards = new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
+    private final Map<String, GivenPromises> guards =
+            new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
     private ServicesState services = ServicesState.RUNNING;
 
     /** Node a sends no heartbeats, and its guard reaches those guards. */
@@ -56,7 +57,8 @@ class PromiseRulesTest {
                     services,
                     true);
             guards.replaceAll((name, before) -> {
-                GivenPromises guard = before.refusing(PromiseRules.isRefused(cluster.node("a")) ? Set.of("a") : Set.of());
+                GivenPromises guard =
+                        before.refusing(PromiseRules.isRefused(cluster.node("a")) ? Set.of("a") : Set.of());
                 if (List.of(reached).contains(name)) {
                     guard = guard.asked("a", ask, cluster.world());
                 }

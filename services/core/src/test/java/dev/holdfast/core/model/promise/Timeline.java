@@ -123,7 +123,8 @@ final class Timeline {
         if (killed == null) {
             Ask ask = lease.ask(Reader.X_AT_FIRST, now, now, ServicesState.RUNNING);
             for (Node witness : alive) {
-                witness.given = witness.given.refusing(rules.isRefused(state.node(Reader.X)) ? Set.of(Reader.X) : Set.of());
+                witness.given =
+                        witness.given.refusing(rules.isRefused(state.node(Reader.X)) ? Set.of(Reader.X) : Set.of());
                 witness.given = witness.given.asked(Reader.X, ask, now);
                 lease = witness.given.promises(Reader.X, ask) ? lease.promised(witness.name, ask) : lease;
             }

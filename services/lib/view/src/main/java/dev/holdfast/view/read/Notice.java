@@ -51,7 +51,7 @@ public record Notice(String name, String says, String advice) {
                     "promises", "the guards exchange no promises, so guests end if the log stalls or a node's services restart",
                     "upgrade and restart each node, then run './holdfast schemas register'"));
         }
-        Optional<String> margin = PromiseFindings.margin(state.settings().voters().size(), (int) state.liveVoters());
+        Optional<String> margin = PromiseFindings.margin(state.settings().voters().size(), state.liveVoters());
         if (margin.isPresent()) {
             return Optional.of(new Notice("promises", margin.get(), "bring the missing voters back before any other work"));
         }
