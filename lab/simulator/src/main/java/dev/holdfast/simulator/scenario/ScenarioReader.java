@@ -175,7 +175,7 @@ public final class ScenarioReader {
         check(!steps.isEmpty(), "there is no command; one must be like 'at 0 s  power off a'");
         if (mistakes.isEmpty()) {
             try {
-                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing, true);
+                setting = new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing);
             } catch (IllegalArgumentException wrong) {
                 check(false, wrong.getMessage());
             }

@@ -51,9 +51,6 @@ public final class ScriptedRun {
                 setting.fencing() == null ? List.of() : setting.fencing().levels(),
                 setting.fencing() == null ? Duration.ZERO : setting.fencing().powerOnAfter(),
                 setting.seed(), seen);
-        if (setting.promises()) {
-            cluster.usePromises();
-        }
     }
 
     // ---- what is done

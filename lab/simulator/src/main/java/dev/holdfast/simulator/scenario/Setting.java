@@ -14,11 +14,9 @@ import java.util.Set;
  * @param decisionMakerOn where the decision maker is whenever it can be there; null for the first node that can have it
  * @param seed decides how long each machine takes to boot, and so when each beats; all else is fixed
  * @param fencing null for none
- * @param promises whether the guards exchange promises, as in a new cluster. If not, they are of release 0.3
  */
 public record Setting(
-        List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed, PowerFencing fencing,
-        boolean promises) {
+        List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed, PowerFencing fencing) {
 
     private static final int FEWEST = 3;
     private static final int MOST = 7;
@@ -31,24 +29,14 @@ public record Setting(
                 "decisionMakerOn is " + decisionMakerOn + "; the nodes are " + nodes);
     }
 
-    /** One with guards of release 0.3. */
-    public Setting(
-            List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed, PowerFencing fencing) {
-        this(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing, false);
-    }
-
     /** The same without power fencing. */
     public Setting(List<String> nodes, Timing timing, Duration coldStartWait, String decisionMakerOn, long seed) {
         this(nodes, timing, coldStartWait, decisionMakerOn, seed, null);
     }
 
-    /** These nodes with that timing, guards of release 0.3, and otherwise what a new cluster has. */
+    /** These nodes with that timing, and otherwise what a new cluster has. */
     public static Setting of(List<String> nodes, Timing timing) {
         return new Setting(nodes, timing, ClusterSettings.COLD_START_WAIT, null, 1);
-    }
-
-    public Setting withPromises() {
-        return new Setting(nodes, timing, coldStartWait, decisionMakerOn, seed, fencing, true);
     }
 
     List<String> voters() {

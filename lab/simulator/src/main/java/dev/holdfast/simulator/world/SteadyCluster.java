@@ -89,10 +89,6 @@ public final class SteadyCluster {
         world.decider.begin();
     }
 
-    /** Before any machine is switched on: their guards hold the lease and exchange promises. Otherwise they are of release 0.3. */
-    public void usePromises() {
-    }
-
     private FencingSettings install(List<String> levels, Duration powerOnAfter) {
         world.rack = new Rack();
         Map<String, List<FenceLevel>> nodes = new TreeMap<>();

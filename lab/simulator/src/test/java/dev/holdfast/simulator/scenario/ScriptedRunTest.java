@@ -78,16 +78,17 @@ class ScriptedRunTest {
     }
 
     @Test
-    void frozenServicesLoseTheirGuestsAndAreKilledByTheGuardThatNobodyFroze() {
+    void frozenServicesAreKilledByTheGuardAndTheirGuestsRunOn() {
         running("db");
         run.act(new Action.Freeze("a"));
-        run.runUntil(run.now().plusSeconds(5));
-        assertThat(run.runner("db")).as("killed by the guard").isEmpty();
+        run.runUntil(run.now().plusSeconds(15));
+        assertThat(run.runner("db")).contains("a");
+        assertThat(run.state().node("a").isLive()).isFalse();
 
         run.runUntil(run.now().plusSeconds(60));
-        assertThat(run.runner("db")).isPresent();
+        assertThat(run.runner("db")).contains("a");
         assertThat(run.state().node("a").isLive()).as("started again").isTrue();
-        assertThat(run.state().node("a").incarnation().k()).isEqualTo(2);
+        assertThat(run.state().node("a").incarnation().k()).isEqualTo(1);
     }
 
     @Test
@@ -103,14 +104,14 @@ class ScriptedRunTest {
     }
 
     @Test
-    void theDeathOfGuardOrServicesEndsTheIncarnation() {
+    void theDeathOfTheGuardEndsTheIncarnationAndThatOfTheServicesDoesNot() {
         running("db");
         run.act(new Action.KillGuard("a"));
         run.act(new Action.KillServices("b"));
         run.runUntil(run.now().plusSeconds(60));
 
         assertThat(run.state().node("a").incarnation().k()).isEqualTo(2);
-        assertThat(run.state().node("b").incarnation().k()).isEqualTo(2);
+        assertThat(run.state().node("b").incarnation().k()).isEqualTo(1);
         assertThat(run.runner("db")).contains("a");
     }
 
@@ -179,11 +180,11 @@ class ScriptedRunTest {
     }
 
     @Test
-    void aLogThatStandsStillForLongerThanALeaseStopsGuestsAndProvesNothing() {
+    void aLogThatStandsStillForLongerThanALeaseStopsNoGuestAndProvesNothing() {
         running("db");
         run.act(new Action.StallLog(seconds(20)));
         run.runUntil(run.now().plusSeconds(15));
-        assertThat(run.runner("db")).isEmpty();
+        assertThat(run.runner("db")).contains("a");
 
         run.runUntil(run.now().plusSeconds(30));
         assertThat(run.runner("db")).contains("a");

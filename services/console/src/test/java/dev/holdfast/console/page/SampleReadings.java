@@ -86,8 +86,7 @@ public final class SampleReadings {
     /** Node a cannot reach the log since 10 s, and billing runs there on promises. */
     static Reading onPromises() {
         Watcher watcher = new Watcher();
-        ScriptedRun run = new ScriptedRun(
-                Setting.of(List.of("a", "b", "c"), Timing.DEFAULT).withPromises(), watcher);
+        ScriptedRun run = new ScriptedRun(Setting.of(List.of("a", "b", "c"), Timing.DEFAULT), watcher);
         run.powerOnAll();
         run.at(Duration.ofSeconds(5), new Action.Declare(spec("billing")));
         run.at(Duration.ofSeconds(38), new Action.CutKafka("a"));

@@ -57,7 +57,7 @@ class PromisedPastTest {
     private static List<byte[]> journal(Consumer<ScriptedRun> after40Seconds) {
         List<byte[]> values = new ArrayList<>();
         ScriptedRun run = new ScriptedRun(
-                Setting.of(List.of("a", "b", "c"), Timing.DEFAULT).withPromises(),
+                Setting.of(List.of("a", "b", "c"), Timing.DEFAULT),
                 new SimulatedJournal(Recorded.CODECS, new CheckpointPlan(500, Duration.ofHours(1)), values::add));
         run.powerOnAll();
         NodeRules onA = NodeRules.ANY.with(NodeRules::preferred, List.of("a"));
