@@ -250,6 +250,11 @@ public final class SteadyCluster {
         world.machine(node).link.cutFromLog(true, true);
     }
 
+    /** For so long, no guard reaches another. */
+    public void cutGuards(long nanos) {
+        world.machines.forEach(one -> world.machines.forEach(other -> one.ports.cutTo(other, nanos)));
+    }
+
     public void heal(String node) {
         world.machine(node).link.heal();
     }

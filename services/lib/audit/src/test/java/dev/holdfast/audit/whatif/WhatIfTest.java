@@ -197,8 +197,11 @@ class WhatIfTest {
     }
 
     @Test
-    void aStallThatALongLeaseSurvivesWouldHaveEndedAShortOne() {
-        List<byte[]> stalled = journal(120, cluster -> cluster.at(60 * SECOND, () -> cluster.stall(8 * SECOND)));
+    void aStallThatALongLeaseSurvivesWouldHaveEndedAShortOneWithoutPromises() {
+        List<byte[]> stalled = journal(120, cluster -> {
+            cluster.cutGuards(120 * SECOND);
+            cluster.at(60 * SECOND, () -> cluster.stall(8 * SECOND));
+        });
 
         assertThat(whatIf(NOTHING, stalled)).isEmpty();
         List<Difference> differences = whatIf(FAST, stalled);
