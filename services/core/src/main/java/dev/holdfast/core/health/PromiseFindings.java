@@ -1,6 +1,6 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.TimingRule;
@@ -96,7 +96,7 @@ public final class PromiseFindings {
             paths(node).forEach((peer, paths) -> {
                 if (isSettled(state, state.node(peer))) {
                     paths.lost().forEach(address -> lost.add("from " + node.name() + " to " + peer + " at " + address));
-                    if (paths.lost().isEmpty() && hasNoPath(state, node, peer)) {
+                    if (paths.lost().isEmpty() && PromiseRules.hasNoPath(state, node, peer)) {
                         lost.add("from " + node.name() + " to " + peer + " at every address");
                     }
                 }
@@ -109,15 +109,6 @@ public final class PromiseFindings {
                         Finding.CLUSTER,
                         "A network path between the guards is lost: " + some(lost),
                         "check cable, switch and UDP port 19088 there; to give a network up, remove its addresses"));
-    }
-
-    /** Whether the node's guard reaches that voter's guard on no path, however that began. */
-    public static boolean hasNoPath(ClusterState state, NodeState node, String voter) {
-        PeerPaths paths = paths(node).get(voter);
-        return state.hasRules(RulesVersion.V5)
-                && paths != null
-                && paths.working() == 0
-                && state.node(voter).isLive();
     }
 
     /**

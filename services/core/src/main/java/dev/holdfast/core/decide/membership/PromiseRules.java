@@ -5,8 +5,10 @@ import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.PeerPaths;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
@@ -55,6 +57,15 @@ public final class PromiseRules {
     /** Whether a live voter withholds its word for a fence of the node. */
     public static boolean isPromised(ClusterState state, String node) {
         return state.nodes().values().stream().anyMatch(witness -> witness.isLive() && !releases(witness, node));
+    }
+
+    /** Whether the node's guard reaches that voter's guard on no path, however that began. */
+    public static boolean hasNoPath(ClusterState state, NodeState node, String voter) {
+        PeerPaths paths = node.guard() == null ? null : node.guard().paths().get(voter);
+        return state.hasRules(RulesVersion.V5)
+                && paths != null
+                && paths.working() == 0
+                && state.node(voter).isLive();
     }
 
     /** Whether the guards are to refuse that node their promises. */

@@ -1,6 +1,5 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Timing;
@@ -77,7 +76,7 @@ public final class SettingsRule {
         return state.nodes().values().stream()
                 .filter(NodeState::isLive)
                 .flatMap(node -> state.settings().voters().stream()
-                        .filter(voter -> PromiseFindings.hasNoPath(state, node, voter))
+                        .filter(voter -> PromiseRules.hasNoPath(state, node, voter))
                         .map(voter -> Reason.of(
                                 "no-guard-path",
                                 "profile rapid needs a path between all guards, and that of %s does not reach %s: open UDP port 19088",
