@@ -68,6 +68,7 @@ final class RecordedSeeds {
             case PROMISES_FOR_EVER -> 15;
             case RESTART_NOT_AWAITED -> 7;
             case PROMISED_LOSS_HIDDEN -> 42;
+            case CANCELLED_UNASKED -> 593;
             default -> 1;
         };
     }
