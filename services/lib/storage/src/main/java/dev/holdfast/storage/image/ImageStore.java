@@ -266,7 +266,7 @@ public final class ImageStore {
             return;
         }
         for (Path index : unused) {
-            Files.deleteIfExists(index);
+            new IndexFile(index).delete();
             suspect.remove(index);
         }
         for (Path page : unused.stream().map(Path::getParent).distinct().toList()) {

@@ -140,7 +140,7 @@ public final class ImageWriter implements Closeable {
         if (store.isSuspect(folder.index(id))) {
             // Stored snapshots name this index, so it changes in one step, after its blocks.
             Durable.syncAll(Set.of(folder.data(), folder.path(), folder.path().getParent()));
-            Durable.replace(folder.index(id), page.encode());
+            new IndexFile(folder.index(id)).replace(page);
             store.rewritten(folder.index(id));
         }
         if (id.equals(BlockHash.HOLE) || Files.exists(folder.index(id))) {
@@ -148,7 +148,7 @@ public final class ImageWriter implements Closeable {
             return;
         }
         store.aboutToWrite(folder.index(id));
-        Durable.write(folder.index(id), ByteBuffer.wrap(page.encode()));
+        new IndexFile(folder.index(id)).create(page);
         data.close();
         data = null;
         unsynced.addAll(List.of(folder.data(), folder.index(id), folder.path()));

@@ -9,6 +9,7 @@ import dev.holdfast.storage.volume.Pace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -33,19 +34,12 @@ record PageFolder(Path path) {
     }
 
     Page read(BlockHash id) throws IOException {
-        return id.equals(BlockHash.HOLE) ? new Page() : Page.read(index(id));
+        return id.equals(BlockHash.HOLE) ? new Page() : new IndexFile(index(id)).read();
     }
 
     /** From the disk itself; empty if it is missing or damaged. */
     Optional<Page> readDirect(BlockHash id, Pace pace) throws IOException {
-        return id.equals(BlockHash.HOLE) ? Optional.of(new Page()) : readDirect(index(id), pace);
-    }
-
-    static Optional<Page> readDirect(Path index, Pace pace) throws IOException {
-        try (DirectFile file = DirectFile.open(index, pace)) {
-            return file.read(0)
-                    .flatMap(bytes -> Page.decode(DirectFile.copyOf(bytes).array()));
-        }
+        return id.equals(BlockHash.HOLE) ? Optional.of(new Page()) : new IndexFile(index(id)).readDirect(pace);
     }
 
     /** A block of that page from the disk itself; empty if it is damaged. */
@@ -63,6 +57,8 @@ record PageFolder(Path path) {
     List<Path> indexes() throws IOException {
         return FileTree.children(path).stream()
                 .filter(file -> !file.endsWith(DATA))
+                .map(file -> IndexFile.of(file).path())
+                .distinct()
                 .toList();
     }
 
@@ -70,8 +66,8 @@ record PageFolder(Path path) {
         BitSet used = new BitSet();
         for (Path index : indexes()) {
             try {
-                Page.read(index).addSlotsTo(used);
-            } catch (WrongContent damaged) {
+                new IndexFile(index).read().addSlotsTo(used);
+            } catch (WrongContent | NoSuchFileException damaged) {
                 // Nobody can read its blocks any more.
             }
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.storage.image;
 
 import dev.holdfast.host.file.Durable;
+import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry.Image;
 import dev.holdfast.storage.manifest.WrongContent;
@@ -11,6 +12,7 @@ import dev.holdfast.storage.volume.Pace;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ public final class StoreScrub {
     public boolean check(Image image, Named named, boolean isNewest) throws IOException {
         PageFolder folder = store.folder(image.path(), page);
         Optional<Page> index = folder.readDirect(image.page(page), pace);
+        if (index.isPresent() && !image.page(page).equals(BlockHash.HOLE)) {
+            mendIndex(new IndexFile(folder.index(image.page(page))), named);
+        }
         boolean isSound = true;
         for (int block : index.isEmpty() ? List.of(page * Image.PAGE) : doubtful(folder, index.get())) {
             try (Closeable _ = store.lock()) {
@@ -69,6 +74,22 @@ public final class StoreScrub {
             store.rewritten(folder.index(image.page(page)));
         }
         return true;
+    }
+
+    private void mendIndex(IndexFile index, Named named) throws IOException {
+        if (index.hasBothCopies(pace)) {
+            return;
+        }
+        try (Closeable _ = store.lock()) {
+            if (named.stillIs() && index.mend()) {
+                LOG.warn("{}: the index {} was damaged, and was healed", layout.guest(), index.path());
+                progress.healed();
+            }
+        } catch (InterruptedIOException ended) {
+            throw ended;
+        } catch (IOException failed) {
+            LOG.warn("{}: the index {} has only one sound copy: {}", layout.guest(), index.path(), Failure.describe(failed));
+        }
     }
 
     private List<Integer> doubtful(PageFolder folder, Page index) throws IOException {
@@ -117,7 +138,7 @@ public final class StoreScrub {
         Optional<Path> ofStandby = Standby.pageIn(layout, disk, page).map(folder::index);
         for (Path file : folder.indexes()) {
             Optional<Page> other =
-                    PageFolder.readDirect(file, Pace.NONE).filter(each -> each.version(block) == index.version(block));
+                    new IndexFile(file).readDirect(Pace.NONE).filter(each -> each.version(block) == index.version(block));
             if (other.isEmpty()) {
                 continue;
             }

@@ -3,7 +3,7 @@
  *
  * <pre>
  * images/&lt;disk&gt;/&lt;page&gt;/data    slots of 64 KiB, shared by all snapshots
- * images/&lt;disk&gt;/&lt;page&gt;/&lt;id&gt;    one index for each state of that page of 64 MiB
+ * images/&lt;disk&gt;/&lt;page&gt;/&lt;id&gt;    one index for each state of that page of 64 MiB, and its copy &lt;id&gt;.spare
  * standby/&lt;disk&gt;/raw, pages    the newest replica as a plain file, and the id of each page in it
  * </pre>
  *

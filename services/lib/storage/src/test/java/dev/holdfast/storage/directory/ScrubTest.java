@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,13 +206,7 @@ class ScrubTest {
                 Scrubs.rot(stored(target), BLOCK);
                 Scrubs.rot(standby(), BLOCK);
             }
-            case "index" ->
-                Scrubs.rot(
-                        FileTree.children(stored(target).getParent()).stream()
-                                .filter(file -> !file.equals(stored(target)))
-                                .findFirst()
-                                .orElseThrow(),
-                        0);
+            case "index" -> rotIndexes(target, _ -> true);
             default -> Scrubs.rot(replica(first).resolve("tree/" + FILE + "/part-0000001"), BLOCK);
         }
         CopyCheck damaged = Scrubs.ask(target);
@@ -365,17 +360,49 @@ class ScrubTest {
         Path before = Files.copy(owner.live().resolve(DISK), folder.resolve("before"));
         Scrubs.rot(owner.live().resolve(DISK), SIZE - BLOCK);
         owner.driver.machineStopped(Store.GUEST, DISK, Map.of("1-1", new BitSet()));
-        for (Path file : FileTree.children(stored(owner).getParent())) {
-            if (!file.endsWith("data")) {
-                Scrubs.rot(file, 0);
-            }
-        }
+        rotIndexes(owner, _ -> true);
         assertThat(Scrubs.ask(owner).damage()).isNotNull();
 
         Scrubs.transfer(owner, target, snapshot());
 
         assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
         assertThat(Files.mismatch(target.live().resolve(DISK), before)).isEqualTo(-1);
+    }
+
+    @Test
+    void aDamagedIndexTakesNoRotOfItsOwnPageIntoTheNextSnapshot() throws IOException {
+        Path before = Files.copy(owner.live().resolve(DISK), folder.resolve("before"));
+        Scrubs.rot(owner.live().resolve(DISK), BLOCK);
+        owner.driver.machineStopped(Store.GUEST, DISK, Map.of("1-1", new BitSet()));
+        rotIndexes(owner, name -> !name.endsWith(".spare"));
+        Scrubs.ask(owner);
+
+        Scrubs.transfer(owner, target, snapshot());
+
+        assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
+        assertThat(Files.mismatch(target.live().resolve(DISK), before)).isEqualTo(-1);
+    }
+
+    @Test
+    void theScrubHealsAnIndexFromItsSpareAndTheSpareFromItsIndex() throws IOException {
+        rotIndexes(target, name -> name.endsWith(".spare"));
+        assertThat(Scrubs.ask(target)).isEqualTo(proven(0));
+
+        rotIndexes(target, name -> !name.endsWith(".spare"));
+        CopyCheck healed = Scrubs.run(target, Scrubs.NOW.plus(Duration.ofDays(2)), Pace.NONE);
+        assertThat(healed.damage()).isNull();
+        assertThat(healed.healed()).isEqualTo(1);
+
+        rotIndexes(target, name -> name.endsWith(".spare"));
+        assertThat(target.stream(Optional.empty(), first.id())).isEqualTo(owner.stream(Optional.empty(), first.id()));
+    }
+
+    private void rotIndexes(Store store, Predicate<String> which) throws IOException {
+        for (Path file : FileTree.children(stored(store).getParent())) {
+            if (!file.equals(stored(store)) && which.test(file.getFileName().toString())) {
+                Scrubs.rot(file, 0);
+            }
+        }
     }
 
     @Test
