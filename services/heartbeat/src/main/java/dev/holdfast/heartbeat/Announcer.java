@@ -10,6 +10,7 @@ import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.host.clock.LeaseClock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +23,13 @@ public final class Announcer implements Beating.PromisingGuard {
     private final AgentGuard guard;
     private final Incarnation incarnation;
     private final LeaseClock clock;
+    private final UnaryOperator<GuardReport> additions;
     private volatile Known known;
     private String refusal;
 
-    public Announcer(AgentGuard guard, Incarnation incarnation, LeaseClock clock) {
+    /** @param additions adds what the services know to the guard's report; must not block */
+    public Announcer(AgentGuard guard, Incarnation incarnation, LeaseClock clock, UnaryOperator<GuardReport> additions) {
+        this.additions = additions;
         this.guard = guard;
         this.incarnation = incarnation;
         this.clock = clock;
@@ -38,7 +42,7 @@ public final class Announcer implements Beating.PromisingGuard {
             case Answer.Given<PromiseStatus>(PromiseStatus status) -> {
                 known = new Known(status, askedAt);
                 refusal = null;
-                return Optional.of(status.report());
+                return Optional.of(additions.apply(status.report()));
             }
             case Answer.Refused<PromiseStatus> refused -> {
                 if (!refused.detail().equals(refusal)) {

@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.fault;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Everything that can be made to go wrong, or be asked for at the wrong moment. */
@@ -76,6 +77,13 @@ public enum Fault {
     LONG_STALL("long-stall", true, "the log takes and gives nothing for longer than any lease; with promises"),
     SERVICES_AWAY("services-away", true, "a node's services die with its broker, and stay away for a while; with promises"),
     SERVICES_FROZEN("services-frozen", true, "a node's services stand still until they go on or their guard kills them; with promises"),
+    PATH_CUT("path-cut", true, "one of a node's two paths to the other guards is cut; with promises"),
+    MAIN_CABLE("main-cable", true, "a node loses the log, replication, its clients and one path, and keeps the other; with promises"),
+    GUEST_NETWORK("guest-network", true, "the guests of a node have no carrier; with promises"),
+    GUEST_HANGS("guest-hangs", true, "a guest lives, and answers nobody until it is restarted; with promises"),
+    CRASH_LOOP("crash-loop", true, "a node's services resume and die again, several times; with promises"),
+    SERVICES_HANG("services-hang", true, "a node's services die, and the next process hangs in its start; with promises"),
+    HOST_PAUSE("host-pause", true, "a host stands still for long, while it is disarmed or until its watchdog resets it; with promises"),
     CLOCK_WRONG("clock-wrong", false, "a node's clock runs slower or faster than rho allows"),
     WATCHDOG_LATE("watchdog-late", false, "a guard kills later than the margin allows"),
     LOST_UNSEEN("lost-unseen", false, "acknowledged records vanish from the heartbeat log without a trace"),
@@ -113,7 +121,7 @@ public enum Fault {
 
     /** Whether it strikes only a cluster whose guards exchange promises. */
     public boolean needsPromises() {
-        return List.of(KAFKA_CUT, GUARDS_CUT, GUARDS_LOSSY, LONG_STALL, SERVICES_AWAY, SERVICES_FROZEN).contains(this);
+        return EnumSet.range(KAFKA_CUT, HOST_PAUSE).contains(this);
     }
 
     /** Whether it strikes the copies of a guest's volume. */

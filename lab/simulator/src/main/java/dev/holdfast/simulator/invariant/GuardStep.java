@@ -3,6 +3,7 @@ package dev.holdfast.simulator.invariant;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.Ask;
 import java.time.Duration;
+import java.util.Set;
 
 /** What happens to a guard that holds the lease. Times are the world's, in nanoseconds, unless a step says otherwise. */
 public sealed interface GuardStep {
@@ -37,6 +38,17 @@ public sealed interface GuardStep {
      * @param at on the clock of {@link LeaseStep}
      */
     record Expired(String node, Incarnation incarnation, long at, boolean hasDevice, String why) implements GuardStep {}
+
+    /**
+     * Which runs on a node answer a client, by epoch. It is told once a second.
+     *
+     * @param hung those that live, and answer nobody
+     * @param unprobed those of them that the voters may never have reached
+     */
+    record Answering(String node, Set<Long> epochs, Set<Long> hung, Set<Long> unprobed, long at) implements GuardStep {}
+
+    /** No further fault begins, except on a machine that is not repaired. */
+    record Repaired(long at) implements GuardStep {}
 
     /** A run has ended, and wrote until its node's witness clock showed that. */
     record LastWrite(Run run, Duration clock) implements GuardStep {}

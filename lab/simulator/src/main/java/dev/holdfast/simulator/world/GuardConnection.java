@@ -4,11 +4,22 @@ import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.guard.GuardInput;
+import dev.holdfast.core.guest.ProbeTiming;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.OutsideProbe;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +29,7 @@ final class GuardConnection implements Beating.PromisingGuard {
 
     private final Life life;
     private final Set<String> refused = new HashSet<>();
+    private final Map<Runner, OutsideProbe> probes = new HashMap<>();
     private ClusterSettings settings;
 
     GuardConnection(Life life, ClusterSettings settings) {
@@ -37,8 +49,34 @@ final class GuardConnection implements Beating.PromisingGuard {
     @Override
     public Optional<GuardReport> beforeHeartbeat(HeartbeatNotice notice) {
         return !isLost() && guard.accepts(new GuardInput.Announce(life.client, life.incarnation(), notice))
-                ? Optional.of(guard.links.report())
+                ? Optional.of(guard.links.report().with(probeOthers(), life.machine.starts.crashes()))
                 : Optional.empty();
+    }
+
+    /** By node, the epochs of its guests that have stopped answering the probes from here. */
+    private Map<String, List<Long>> probeOthers() {
+        Map<String, List<Long>> silent = new HashMap<>();
+        ClusterState state = life.world.committed();
+        Duration now = life.machine.clock.witness();
+        for (GuestState guest : state.guests().values()) {
+            if (guest.phase() instanceof GuestPhase.Running running && !running.runner().node().equals(life.machine.name)) {
+                Runner runner = running.runner();
+                boolean isLive = state.node(runner.node()).isLive();
+                ProbeTiming timing = guest.spec().probe().timing();
+                OutsideProbe probe = probes.getOrDefault(runner, OutsideProbe.NEVER);
+                probe = isLive ? probe.withLiveNode() : probe;
+                if ((running.answering() || !isLive) && probe.isDue(isLive, timing, now)) {
+                    boolean answers = life.machine.clients.hasCarrier()
+                            && life.world.machine(runner.node()).clients.answers(guest.name(), runner.epoch());
+                    probe = probe.after(answers, isLive, now);
+                }
+                probes.put(runner, probe);
+                if (probe.isSilent(timing)) {
+                    silent.computeIfAbsent(runner.node(), _ -> new ArrayList<>()).add(runner.epoch());
+                }
+            }
+        }
+        return silent;
     }
 
     void take(ClusterSettings next) {

@@ -93,6 +93,15 @@ final class GuardLinks {
         }
     }
 
+    void send(GuardInput.ServingTold told) {
+        for (String voter : peers.voters()) {
+            GuardProcess other = world.machine(voter).guard;
+            if (other != null) {
+                send(other.links, () -> other.take(told));
+            }
+        }
+    }
+
     /** Two guards understand each other only once each has read the other's key on the log. */
     private void send(GuardLinks to, Runnable arrival) {
         if (to.machine.guard == to.guard && knows(to) && to.knows(this)) {

@@ -1,15 +1,19 @@
 package dev.holdfast.simulator.world;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The network between one machine's guard and the others. Datagrams may be lost, late, and out of order. */
 final class GuardPorts {
+    static final int PATHS = 2;
+
     private final Machine machine;
     private final World world;
     /** Until when nothing gets from here to that machine. */
     private final Map<Machine, Long> cutUntil = new HashMap<>();
 
+    private final long[] pathCutUntil = new long[PATHS];
     private long lossyUntil;
     private long longestDelay;
 
@@ -28,7 +32,21 @@ final class GuardPorts {
         longestDelay = delay;
     }
 
+    void cutPath(int path, long nanos) {
+        pathCutUntil[path] = Math.max(pathCutUntil[path], world.now() + nanos);
+    }
+
+    private boolean hasPathTo(Machine other) {
+        for (int path = 0; path < PATHS; path++) {
+            if (Math.max(pathCutUntil[path], other.ports.pathCutUntil[path]) <= world.now()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void repair() {
+        Arrays.fill(pathCutUntil, 0);
         cutUntil.clear();
         lossyUntil = 0;
     }
@@ -38,7 +56,7 @@ final class GuardPorts {
         boolean isLossy = world.now() < lossyUntil;
         boolean isCut =
                 !machine.link.reachesGuards() || !to.link.hearsGuards() || cutUntil.getOrDefault(to, 0L) > world.now();
-        if (!isCut && !(isLossy && world.chance.oneIn(3))) {
+        if (!isCut && hasPathTo(to) && !(isLossy && world.chance.oneIn(3))) {
             to.guard.in(world.latency(machine) + (isLossy ? world.chance.between(0, longestDelay) : 0), arrival);
         }
     }

@@ -12,6 +12,7 @@ import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
 import dev.holdfast.simulator.mutation.Parts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -110,6 +111,7 @@ public final class GuardProcess {
             case GuardAction.KillGuests kill -> killGuests(Objects.requireNonNull(kill.expiry()));
             case GuardAction.KillServices _, GuardAction.KillRecovery _ -> killServices();
             case GuardAction.SendAsk send -> links.send(send.ask());
+            case GuardAction.SendServing send -> links.send(new GuardInput.ServingTold(machine.name, send.ask(), send.serving()));
             case GuardAction.StopDevice _, GuardAction.AnswerAsk _ -> {}
         }
     }
@@ -216,7 +218,8 @@ public final class GuardProcess {
             world.note(() -> machine + (wasOnPromises ? ": runs on promises" : ": no longer runs on promises"));
         }
         long interval = state.guarded().announcedLease().times().interval().toNanos();
-        take(new GuardInput.AskDue(machine.clock.witness(), machine.diskHangs() > 0, true));
+        List<Long> serving = machine.clients.hasCarrier() ? List.copyOf(guests.living().values()) : List.of();
+        take(new GuardInput.AskDue(machine.clock.witness(), machine.diskHangs() > 0, true, serving));
         in(interval, this::askForPromises);
     }
 

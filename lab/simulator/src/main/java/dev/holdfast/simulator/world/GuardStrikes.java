@@ -64,17 +64,4 @@ record GuardStrikes(World world, Chance chance) {
             other.ports.cutTo(machine, way != 1 ? lasts : 0);
         }
     }
-
-    /** Perhaps a machine that is not repaired keeps its power and its guard. Only rule V7 frees its guests then. */
-    boolean leavesOnPromises(Machine machine, long lasts) {
-        int kind = chance.below(8);
-        if (kind == 0) {
-            world.note(() -> machine + ": its services stay away for good");
-            machine.keepServicesAway(lasts);
-        } else if (kind < 4) {
-            world.note(() -> machine + ": is cut off from the log for good");
-            machine.link.cutFromLogForGood();
-        }
-        return kind < 4;
-    }
 }

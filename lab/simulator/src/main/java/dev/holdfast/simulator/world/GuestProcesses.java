@@ -30,6 +30,7 @@ public final class GuestProcesses {
         private Run process;
         private boolean ending;
         private boolean waits;
+        private boolean hasEnded;
 
         private Entry(StartGuest order) {
             this.order = order;
@@ -80,6 +81,13 @@ public final class GuestProcesses {
         Map<String, Long> epochs = new LinkedHashMap<>();
         table.forEach((guest, entry) -> epochs.put(guest, entry.order.epoch()));
         return epochs;
+    }
+
+    /** Each guest that has not ended, with its epoch. */
+    Map<String, Long> living() {
+        Map<String, Long> living = epochs();
+        living.keySet().removeIf(guest -> table.get(guest).hasEnded);
+        return living;
     }
 
     // ---- starting and stopping
@@ -245,6 +253,7 @@ public final class GuestProcesses {
         if (entry.process != null) {
             world.ended(entry.process, machine);
             entry.process = null;
+            entry.hasEnded = true;
         }
     }
 

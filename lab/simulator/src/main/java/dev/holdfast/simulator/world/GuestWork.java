@@ -195,7 +195,7 @@ final class GuestWork {
                 if (silent) {
                     world.struck(Fault.GUEST_SILENT);
                 }
-                file(order, !silent);
+                file(order, !silent && !life.machine.clients.hangs(order.epoch()));
             }
         }));
     }

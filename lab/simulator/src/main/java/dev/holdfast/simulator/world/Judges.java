@@ -27,8 +27,10 @@ import dev.holdfast.simulator.invariant.RollbackIsDone;
 import dev.holdfast.simulator.invariant.RulesAreRestored;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.RunningIsPossible;
+import dev.holdfast.simulator.invariant.ServingIsSpared;
 import dev.holdfast.simulator.invariant.StateIsItsFold;
 import dev.holdfast.simulator.invariant.StoppedStaysStopped;
+import dev.holdfast.simulator.invariant.StrandedIsMoved;
 import dev.holdfast.simulator.invariant.UnfitPoolIsNoTarget;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.invariant.WaitsAreJustified;
@@ -63,7 +65,8 @@ public final class Judges {
                 new StoppedStaysStopped(), new UnfitPoolIsNoTarget(), new StateIsItsFold(parts::decide),
                 new AnswersInTime(), new OwnFenceEndsLease(), new AliveIsLeftAlone(), new RefuserIsPassedOver(), new PlansAreKept(),
                 new WaitsAreJustified(), new RulesAreRestored(), new GoodCopyIsKept(), new RollbackIsDone(),
-                new PromisesAreKept(), new PromisesKeepGuests(), new StatedLossIsTrue()));
+                new PromisesAreKept(), new PromisesKeepGuests(), new StatedLossIsTrue(), new ServingIsSpared(),
+                new StrandedIsMoved()));
     }
 
     /** These, and those of power fencing. */

@@ -96,6 +96,14 @@ public final class Life extends Services {
         return isAlive() && beating != null;
     }
 
+    long begunAt() {
+        return begunAt;
+    }
+
+    boolean hasWorkedFor(long nanos) {
+        return isAtWork() && world.now() - begunAt >= nanos;
+    }
+
     @Override
     boolean leaseEnds() {
         return beating != null && beating.left().compareTo(timing().wd()) < 0;

@@ -1,8 +1,9 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.fault.Planned;
+import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.log.Topic;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** What goes wrong with the heartbeat log itself: records that were acknowledged are there no more. */
@@ -19,6 +20,24 @@ final class LogStrikes {
 
     /** What the decision maker has not read yet is lost, often together with the node that held it. */
     void gap(Planned planned, Chance chance, Machine machine, long span) {
+        if (world.hasPlans && chance.oneIn(3)) {
+            new PlanStrikes(world, new Requests(world, List.of(), "gap-" + planned.index() + "-"), chance).disarm();
+            onceDisarmed(world.now() + 2 * Chance.SECOND, () -> gapNow(planned, chance, machine, span));
+        } else {
+            gapNow(planned, chance, machine, span);
+        }
+    }
+
+    /** So that a gap takes the first heartbeats that name the long lease. */
+    private void onceDisarmed(long deadline, Runnable then) {
+        if (world.settings().disarmed()) {
+            then.run();
+        } else if (world.now() < deadline) {
+            world.in(10 * Chance.MILLI, () -> onceDisarmed(deadline, then));
+        }
+    }
+
+    private void gapNow(Planned planned, Chance chance, Machine machine, long span) {
         long lag = chance.between(Chance.SECOND / 2, span / 2);
         world.decider.lag(world.now() + lag + Chance.SECOND, false);
         world.in(lag, () -> {

@@ -31,6 +31,8 @@ public final class Machine {
     /** How many connections its services have made to a guard. */
     long connections;
     final GuardPorts ports;
+    final Clients clients;
+    final ProcessStarts starts;
     public Disk disk = new Disk();
     public final Link link;
     public final Supply supply = new Supply(this);
@@ -108,6 +110,8 @@ public final class Machine {
         this.hasDevice = hasDevice;
         this.link = new Link(this);
         this.ports = new GuardPorts(this);
+        this.clients = new Clients(this);
+        this.starts = new ProcessStarts(this);
         this.id = name + "-machine-1";
     }
 
@@ -158,6 +162,7 @@ public final class Machine {
         if (powered || lost || !supply.isSwitchedOn()) {
             return;
         }
+        starts.repair();
         powered = true;
         stopped = false;
         boots++;
@@ -249,6 +254,7 @@ public final class Machine {
         world.note(() -> name + ": services die");
         Life ended = life;
         life = null;
+        starts.noteCrash(ended);
         ended.vanish();
         if (guard != null) {
             guard.disconnected(ended);
@@ -269,7 +275,7 @@ public final class Machine {
     }
 
     private boolean areServicesAway() {
-        return servicesAwayUntil > world.now();
+        return servicesAwayUntil > world.now() || starts.hangs();
     }
 
     /** Whether nothing that lasts keeps it from being a live node. */

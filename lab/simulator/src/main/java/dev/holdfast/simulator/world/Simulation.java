@@ -1,9 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Story;
-import dev.holdfast.simulator.world.engine.Coverage;
-import dev.holdfast.simulator.world.engine.Chance;
-import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
@@ -14,9 +10,13 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.fault.Planned;
 import dev.holdfast.simulator.invariant.AnswersInTime;
+import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.NothingFails;
 import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Coverage;
+import dev.holdfast.simulator.world.engine.Story;
 import dev.holdfast.simulator.world.power.PowerSetup;
 import dev.holdfast.simulator.world.storage.Pools;
 import java.util.ArrayList;
@@ -29,6 +29,9 @@ public final class Simulation {
 
     /** Long enough for every back-off there is, besides what the timing itself asks for. */
     private static final long BACK_OFFS = 150 * Chance.SECOND;
+    /** At the latest by then, a person gives up a node that still runs on promises. */
+    static final long PERSON_COMES = 150 * Chance.SECOND;
+
     private static final long FOR_GOOD = 86_400 * Chance.SECOND;
 
     /** How the nodes of a run are fenced. */
@@ -210,10 +213,11 @@ public final class Simulation {
         }
     }
 
-    /** Each node that reads the log checks its live volumes, and deletes old write logs. */
+    /** Each node probes its guests. Each that reads the log checks its live volumes, and deletes old write logs. */
     private void lookAtVolumes() {
         for (Machine machine : world.machines) {
             Life life = machine.life;
+            machine.clients.check();
             if (life != null && life.isAtWork() && machine.hearsLog()) {
                 life.run(() -> world.committed().guests().values().forEach(life.orders::lookAtVolume));
             }
@@ -256,6 +260,7 @@ public final class Simulation {
     private void settle() {
         strikes.calm();
         world.note(() -> "everything is repaired");
+        world.invariants.guard(new GuardStep.Repaired(world.now()));
         world.brokenUntil.clear();
         int mayStayDead = coldStarts.hasStruck() ? 0 : (world.machines.size() - 1) / 2;
         for (Machine machine : world.machines) {
@@ -269,7 +274,7 @@ public final class Simulation {
                 machine.powerOff();
             }
             repair(machine, !gone);
-            if (mayAsk && !new GuardStrikes(world, ofGuards).leavesOnPromises(machine, FOR_GOOD)) {
+            if (mayAsk && !new ServiceStrikes(world, ofGuards, () -> true).leavesOnPromises(machine)) {
                 machine.powerOff();
             }
             if (hangs) {
@@ -283,7 +288,7 @@ public final class Simulation {
         }
         Timing longest = Timing.DEFAULT;
         long bound = (long) (4 * longest.silenceUntilFenced().toNanos() * (1 + 4 * world.rho())) + BACK_OFFS;
-        long deadline = world.now() + bound + PromiseRules.WITHOUT_SERVICES.toNanos();
+        long deadline = world.now() + bound + PERSON_COMES;
         boolean goesOn = true;
         while (goesOn && world.now() < deadline) {
             // Where every machine has refused to come back nothing happens any more.
@@ -342,6 +347,8 @@ public final class Simulation {
         machine.agentsHangUntil = 0;
         machine.cutPeers.clear();
         machine.ports.repair();
+        machine.clients.repair();
+        machine.starts.repair();
         machine.servicesAwayUntil = 0;
         machine.thawServices();
         machine.link.heal();

@@ -150,6 +150,8 @@ final class Strikes {
                 new DiskStrikes(world, requests, chance, () -> calm).strike(planned.fault(), machine, span);
             case KAFKA_CUT, GUARDS_CUT, GUARDS_LOSSY, LONG_STALL, SERVICES_AWAY, SERVICES_FROZEN ->
                 new GuardStrikes(world, chance).strike(planned.fault(), machine, span);
+            case PATH_CUT, MAIN_CABLE, GUEST_NETWORK, GUEST_HANGS, CRASH_LOOP, SERVICES_HANG, HOST_PAUSE ->
+                new ServiceStrikes(world, chance, () -> calm).strike(planned.fault(), machine, span);
             case PROMOTION_CUT -> machine.promotionCut = true;
             case UNASKED_REPORT -> {
                 reportOff(planned, machine);

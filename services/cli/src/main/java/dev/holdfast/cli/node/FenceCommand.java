@@ -27,5 +27,6 @@ import picocli.CommandLine.Command;
             FenceOn.class,
             FenceUnset.class,
             FenceConfirm.class,
+            FenceEndPromises.class,
         })
 public final class FenceCommand extends Group implements TopCommand {}

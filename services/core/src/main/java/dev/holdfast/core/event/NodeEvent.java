@@ -15,7 +15,8 @@ public sealed interface NodeEvent extends Event
         permits NodeEvent.NodeJoined, NodeEvent.NodeLapsed, NodeEvent.NodeSuspected, NodeEvent.ImpersonationRejected,
                 NodeEvent.SuspicionCleared, NodeEvent.NodeFenced, NodeEvent.NodeDraining, NodeEvent.MaintenanceBegun,
                 NodeEvent.MaintenanceEnded, NodeEvent.NodeShuttingDown, NodeEvent.PoolChanged, NodeEvent.NodeReplaced,
-                NodeEvent.BeatRefused, NodeEvent.NodeChecked, NodeEvent.PromisesEnded, FenceEvent, RoleEvent, WatchdogEvent {
+                NodeEvent.BeatRefused, NodeEvent.NodeChecked, NodeEvent.PromisesEnded, NodeEvent.PromisesRestored,
+                NodeEvent.StabilityChanged, FenceEvent, RoleEvent, WatchdogEvent {
 
     String node();
 
@@ -77,8 +78,30 @@ public sealed interface NodeEvent extends Event
         }
     }
 
-    /** The other guards promise this node nothing more, so its guests end and it is fenced, unless it beats again. */
-    record PromisesEnded(String node, Incarnation incarnation, String reason) implements NodeEvent {
+    /** The reason for the end of its promises has passed while its guard still asks. */
+    record PromisesRestored(String node, Incarnation incarnation) implements NodeEvent {
+
+        @Override
+        public String summary() {
+            return node + "/" + incarnation + " gets promises again: its fence would no longer help";
+        }
+    }
+
+    /** The node's process crashes again and again, so that its guests leave, or that is over. */
+    record StabilityChanged(String node, boolean unstable, String reason) implements NodeEvent {
+
+        @Override
+        public String summary() {
+            return node + (unstable ? " gives its guests away: " : " takes guests again: ") + reason;
+        }
+    }
+
+    /**
+     * The other guards promise this node nothing more, so its guests end and it is fenced, unless it beats again.
+     *
+     * @param byHand whether a person has asked for it; then only a heartbeat takes it back
+     */
+    record PromisesEnded(String node, Incarnation incarnation, String reason, boolean byHand) implements NodeEvent {
         @Override
         public String summary() {
             return node + "/" + incarnation + " gets no more promises: " + reason + "; its guests end within a lease, and it is fenced";

@@ -114,8 +114,11 @@ public final class Fold {
             case NodeEvent.NodeSuspected suspected ->
                 suspectedGuests(outageBegins(state, node), node).withNode(node.with(Liveness.SUSPECT));
             case NodeEvent.SuspicionCleared cleared ->
-                outageCancelled(state, node).withNode(node.with(Liveness.LIVE).withPromisesEnded(false));
-            case NodeEvent.PromisesEnded _ -> state.withNode(node.withPromisesEnded(true));
+                outageCancelled(state, node).withNode(node.with(Liveness.LIVE).withPromisesEnded(false, false));
+            case NodeEvent.PromisesEnded ended -> state.withNode(node.withPromisesEnded(true, ended.byHand()));
+            case NodeEvent.PromisesRestored _ -> state.withNode(node.withPromisesEnded(false, false));
+            case NodeEvent.StabilityChanged changed -> (changed.unstable() ? triedAgain(state, node) : drainWaitsOver(state, node))
+                    .withNode(node.withUnstable(changed.unstable()));
             case NodeEvent.NodeFenced fenced ->
                 fencedGuests(outageBegins(state, node), node, fenced.storedText()).withNode(node.with(Liveness.FENCED));
             case NodeEvent.NodeDraining draining -> triedAgain(state, node).withNode(node.withDraining());

@@ -3,6 +3,7 @@ package dev.holdfast.core.guard;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GuardLease;
+import dev.holdfast.core.promise.ServingRuns;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public sealed interface GuardAction {
 
     /** Send it to each other voter, on each path. */
     record SendAsk(Ask ask) implements GuardAction {}
+
+    /** Send it as an ask is sent. It gets no answer, and a guard of release 0.4 drops it. */
+    record SendServing(Ask ask, ServingRuns serving) implements GuardAction {}
 
     /** Answer the ask that has just arrived. */
     record AnswerAsk(boolean promises) implements GuardAction {}

@@ -4,7 +4,9 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.ServingRuns;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,8 +79,12 @@ public sealed interface GuardInput {
      * @param clock the incarnation's witness clock
      * @param diskHangs whether a disk of the guests hangs
      * @param hasRecovery whether the recovery service is connected
+     * @param serving the epochs of the runs that live, and whose networks have a carrier
      */
-    record AskDue(Duration clock, boolean diskHangs, boolean hasRecovery) implements GuardInput {}
+    record AskDue(Duration clock, boolean diskHangs, boolean hasRecovery, List<Long> serving) implements GuardInput {}
+
+    /** The guard of that node says which of its guests serve. */
+    record ServingTold(String node, Ask ask, ServingRuns serving) implements GuardInput {}
 
     /** The guard of that node asks for a promise. */
     record Asked(String node, Ask ask) implements GuardInput {}

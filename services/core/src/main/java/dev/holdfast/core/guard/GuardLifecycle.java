@@ -8,12 +8,14 @@ import dev.holdfast.core.guard.GuardPhase.Killing;
 import dev.holdfast.core.guard.GuardPhase.Unarmed;
 import dev.holdfast.core.guard.GuardState.Denial;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.core.promise.GuardLease.Renewal;
 import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.promise.ServicesWatch;
+import dev.holdfast.core.promise.ServingRuns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +44,12 @@ import org.jspecify.annotations.Nullable;
  *                   Disarm, and no guest is alive             Unarmed           stop the device
  * AwaitingServices  Resume                                    Armed
  * guarding          AskDue                                    the same          renew; ask, unless that is paused
+ *                   the same, and heartbeats are missing      the same          also say which guests serve
  *                   Promised                                  the same          renew
  *                   Asked                                     the same          answer "yes" if rule V4 allows it
  *                   Exit, or any input at the deadline        Killing           kill the guests
  * not guarding      Asked                                     the same          answer "no"
+ * any               ServingTold                               the same          (the next heartbeats repeat it)
  * </pre>
  *
  * <p>Armed and AwaitingServices are the phases in which it is guarding. To renew is to move the deadline as far as the lease allows.
@@ -62,6 +66,9 @@ public final class GuardLifecycle {
 
     /** Services that take longer to notice an expiry hang, and their supervisor can restart them only when they are dead. */
     private static final Duration ACKNOWLEDGE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Without an acknowledgement for so long, the guard says which guests serve. So that is known when the node is suspected. */
+    private static final Duration TELLS_AFTER = Duration.ofMillis(750);
 
     /** One reading of the host's two clocks (rule R4). */
     public record Now(Duration lease, Duration witness) {}
@@ -135,6 +142,8 @@ public final class GuardLifecycle {
                 state = state.withPeers(set.peers()).withGiven(state.given().refusing(set.refused()));
             case GuardInput.AskDue due -> ask(due);
             case GuardInput.Asked asked -> answer(asked);
+            case GuardInput.ServingTold told ->
+                state = state.withGiven(state.given().told(told.node(), told.ask(), told.serving(), witnessNow));
             case GuardInput.Promised promised -> promised(promised);
         }
     }
@@ -380,12 +389,15 @@ public final class GuardLifecycle {
         renewIfWorthIt();
         GuardSession session = state.guarded();
         ServicesWatch services = session.services().at(now);
+        boolean diskHangs = services.state() == ServicesState.RESTARTING && due.diskHangs();
+        ServingRuns serving = session.serving().after(diskHangs ? List.of() : due.serving(), due.clock());
         if (!session.asksPaused()) {
-            ServicesState said = services.state() == ServicesState.RESTARTING && due.diskHangs()
-                    ? ServicesState.DISK_HANGS
-                    : services.state();
-            actions.add(new GuardAction.SendAsk(
-                    session.announcedLease().ask(session.incarnation(), now, due.clock(), said)));
+            GuardLease lease = session.announcedLease();
+            Ask ask = lease.ask(session.incarnation(), now, due.clock(), diskHangs ? ServicesState.DISK_HANGS : services.state());
+            if (ask.services() != ServicesState.RUNNING || lease.unacknowledged(now).compareTo(TELLS_AFTER) > 0) {
+                actions.add(new GuardAction.SendServing(ask, serving));
+            }
+            actions.add(new GuardAction.SendAsk(ask));
         }
         boolean isConnected = state.phase() instanceof Armed;
         if (isConnected && services.heartbeatHangs(now)) {
@@ -396,7 +408,7 @@ public final class GuardLifecycle {
             services = services.recoveryRestarted(now);
             actions.add(new GuardAction.KillRecovery());
         }
-        set(session.with(services));
+        set(session.with(services).with(serving));
     }
 
     /** Rule V6: only a guard that is armed promises. */

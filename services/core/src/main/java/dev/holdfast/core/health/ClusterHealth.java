@@ -1,9 +1,11 @@
 package dev.holdfast.core.health;
 
+import dev.holdfast.core.decide.membership.CrashLoops;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.promise.CrashCount;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
@@ -159,10 +161,15 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     .map(promised -> promised.finding(!state.guestsOn(name).isEmpty(), spare))
                     .orElseGet(() -> Finding.warning(
                             Area.NODE, name, "Node " + name + " " + standing(node.liveness()) + spare, advice(node))));
-        } else if (node.closed() != null) {
+        } else if (node.closed() != null && !(node.unstable() && node.withUnstable(false).closed() == null)) {
             findings.add(Finding.warning(Area.NODE, name, "Node " + name + " takes no guests: it is " + node.closed(),
                     node.fencingOrNone().closed() != null ? ""
                             : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
+        }
+        if (node.mayRunWhatItNames() && (node.unstable() || CrashLoops.crashes(node) >= CrashCount.LOOP)) {
+            findings.add(Finding.warning(Area.PROMISES, name,
+                    "The process of node " + name + " has crashed again and again" + (node.unstable() ? ", so it takes no guests" : ""),
+                    "see logs/node.log and logs/supervisor.log on " + name + "; this ends 10 minutes after the last crash"));
         }
         findings.addAll(FenceFindings.of(state.settings(), node));
         if (node.isLive() && !node.hasGuard()) {

@@ -92,7 +92,12 @@ public final class GuestFindings {
                     "it must answer within " + DurationText.of(within) + " of its start; if it needs longer, 'guest set " + name
                             + " probe.startWithin=10m' applies at once" + printed(name, failure)));
         } else if (guest.phase() instanceof GuestPhase.Running running) {
-            if (!facts.state().node(running.runner().node()).isLive() && OnPromises.of(facts.state(), guest).isEmpty()) {
+            Reason notServing = OnPromises.whyNotServing(facts.state(), guest).orElse(null);
+            if (notServing != null) {
+                findings.add(failed(name, "does not serve on " + running.runner().node() + ": " + notServing.originalText(),
+                        "it fails over by itself only if that is safe for all guests there; otherwise repair the node, or run "
+                                + "'fence end-promises " + running.runner().node() + "'"));
+            } else if (!facts.state().node(running.runner().node()).isLive() && OnPromises.of(facts.state(), guest).isEmpty()) {
                 findings.add(failed(name, "ran on " + running.runner().node() + ", which is not live",
                         facts.state().node(running.runner().node()).isDisarmed()
                                 ? "it may well run on; if that node has no power, run 'fence confirm " + running.runner().node() + "'"

@@ -1,13 +1,16 @@
 package dev.holdfast.core.health;
 
+import dev.holdfast.core.decide.membership.GuestService;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.readiness.BeatClocks;
+import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -23,9 +26,10 @@ import java.util.Optional;
  * <p>Alerts are decided by this condition and store {@link #cause}, and a replay compares them: see {@link ClusterHealth}.
  *
  * @param services as its guard says
- * @param fencedIn unless it sends a heartbeat before; null if it is disarmed, or too few witnesses are live
+ * @param fencedIn unless it sends a heartbeat before; null if it is disarmed, too few witnesses are live, or it is kept
+ * @param isKept whether its promises last until one of its guests needs a failover, or a person ends them
  */
-public record OnPromises(String node, ServicesState services, Duration fencedIn) {
+public record OnPromises(String node, ServicesState services, Duration fencedIn, boolean isKept) {
 
     /** A guard asks a moment longer than its node sends heartbeats, also on a machine that loses its power. */
     private static final Duration LAST_ASK = Duration.ofSeconds(2);
@@ -41,12 +45,40 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn)
                 .filter(guard -> guard.services() != ServicesState.RUNNING || guard.clock() != null)
                 .map(HeardGuard::services)
                 .max(Comparator.naturalOrder())
-                .map(services -> new OnPromises(node.name(), services, fencedIn(state, node, services)));
+                .map(services -> isKept(state, node)
+                        ? new OnPromises(node.name(), services, null, true)
+                        : new OnPromises(node.name(), services, fencedIn(state, node, services), false));
     }
 
-    /** The same for the node that runs the guest; empty if the guest does not run. */
+    private static boolean isKept(ClusterState state, NodeState node) {
+        return state.hasRules(RulesVersion.V5)
+                && !node.promisesEnded()
+                && !node.isDisarmed()
+                && !state.settings().disarmed()
+                && state.guestsOn(node.name()).stream().anyMatch(GuestState::isWanted);
+    }
+
+    /** Why a guest of a node on promises does not serve; empty for any other guest. */
+    public static Optional<Reason> whyNotServing(ClusterState state, GuestState guest) {
+        if (!state.hasRules(RulesVersion.V5) || !(guest.phase() instanceof GuestPhase.Running running)) {
+            return Optional.empty();
+        }
+        NodeState node = state.node(running.runner().node());
+        return of(state, node)
+                .map(_ -> GuestService.of(state, node, guest))
+                .filter(service -> service.needsFailover() && service != GuestService.UNKNOWN)
+                .map(GuestService::reason);
+    }
+
+    /** What a person can do about a node that is kept, and what that costs. */
+    public String remedy() {
+        return "to fail its guests over, run 'fence end-promises " + node
+                + "'. They restart, and lose what they have written since their last replica";
+    }
+
+    /** The same for the node that runs the guest; empty if the guest does not run, or does not serve. */
     public static Optional<OnPromises> of(ClusterState state, GuestState guest) {
-        return guest.phase() instanceof GuestPhase.Running running
+        return guest.phase() instanceof GuestPhase.Running running && whyNotServing(state, guest).isEmpty()
                 ? of(state, state.node(running.runner().node()))
                 : Optional.empty();
     }
@@ -92,7 +124,9 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn)
                 ? ""
                 : ". Unless it is back, " + (hasGuests ? "its guests end and " : "") + "it is fenced within about "
                         + exact(fencedIn);
-        return Finding.warning(Finding.Area.NODE, node, says + fence + rest, advice());
+        return isKept
+                ? Finding.warning(Finding.Area.NODE, node, says + ". They are not replicated" + rest, advice() + "; " + remedy())
+                : Finding.warning(Finding.Area.NODE, node, says + fence + rest, advice());
     }
 
     private static String exact(Duration time) {

@@ -240,6 +240,13 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** A person confirms that the node is powered off: its guests cannot run. */
     public record ConfirmOff(String node) implements NodeRequest {}
 
+    /**
+     * Ends the promises to a silent node, so that its guests end and it is fenced.
+     *
+     * @param force true to do so although a guest that serves would then wait for a person
+     */
+    public record EndPromises(String node, boolean force) implements NodeRequest {}
+
     /** What is asked about the power of a node. */
     public sealed interface FenceRequest extends NodeRequest {}
 

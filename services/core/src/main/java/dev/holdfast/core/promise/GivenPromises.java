@@ -23,9 +23,10 @@ public final class GivenPromises {
     /** With more unacknowledged heartbeats a release would fence nobody, and could not be taken back. */
     private static final long MOST_UNACKNOWLEDGED = 20;
 
-    private record Peer(Promise promise, Ask ask, Duration heardAt) {
+    /** @param told the ask that came with {@code serving}; both are null if there is none */
+    private record Peer(Promise promise, Ask ask, Duration heardAt, Ask told, ServingRuns serving) {
         Peer with(Promise next) {
-            return new Peer(next, ask, heardAt);
+            return new Peer(next, ask, heardAt, told, serving);
         }
     }
 
@@ -92,11 +93,30 @@ public final class GivenPromises {
     private Peer peerAfter(String node, Ask ask, Duration now) {
         Peer known = peers.get(node);
         if (known == null) {
-            return new Peer(Promise.NONE, ask, now);
+            return new Peer(Promise.NONE, ask, now, null, null);
         }
         boolean isLate = known.ask().incarnation().equals(ask.incarnation())
                 && known.ask().clock().compareTo(ask.clock()) > 0;
-        return new Peer(known.promise(), isLate ? known.ask() : ask, now);
+        Ask newest = isLate ? known.ask() : ask;
+        return stillHolds(known.told(), newest)
+                ? new Peer(known.promise(), newest, now, known.told(), known.serving())
+                : new Peer(known.promise(), newest, now, null, null);
+    }
+
+    /** What a guard has said of its guests counts until its node sends heartbeats again, also if later datagrams are lost. */
+    private static boolean stillHolds(Ask told, Ask newest) {
+        return told != null
+                && told.incarnation().equals(newest.incarnation())
+                && (newest.withoutLog()
+                        || newest.services() != ServicesState.RUNNING
+                        || newest.sentAt().minus(told.sentAt()).compareTo(HEARD_WITHIN) < 0);
+    }
+
+    /** Takes note of what a guard says of its guests beside that ask. */
+    public GivenPromises told(String node, Ask ask, ServingRuns serving, Duration now) {
+        Peer peer = peerAfter(node, ask, now);
+        boolean isLate = peer.told() != null && peer.told().sentAt().compareTo(ask.sentAt()) > 0;
+        return with(node, isLate ? peer : new Peer(peer.promise(), peer.ask(), now, ask, serving));
     }
 
     private GivenPromises with(String node, Peer peer) {
@@ -113,7 +133,7 @@ public final class GivenPromises {
 
     public Map<String, HeardGuard> view(Duration now) {
         Map<String, HeardGuard> view = new TreeMap<>();
-        peers.forEach((node, peer) -> view.put(node, view(peer, now)));
+        peers.forEach((node, peer) -> view.put(node, view(peer, now).withGuests(peer.serving(), List.of())));
         return view;
     }
 

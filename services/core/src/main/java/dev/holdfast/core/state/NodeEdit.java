@@ -45,6 +45,8 @@ public final class NodeEdit {
     public GuardReport guard;
     public boolean promisesEnded;
     public long refusedAt;
+    boolean endedByHand;
+    boolean unstable;
 
     public NodeEdit(NodeState node) {
         name = node.name();
@@ -75,6 +77,8 @@ public final class NodeEdit {
         guard = node.guard();
         promisesEnded = node.promisesEnded();
         refusedAt = node.refusedAt();
+        endedByHand = node.endedByHand();
+        unstable = node.unstable();
     }
 
     /** What every accepted beat says of its node. */
@@ -92,12 +96,13 @@ public final class NodeEdit {
         bases = Map.of();
         guard = beat.guard() == null ? null : beat.guard().withoutContact();
         promisesEnded = false;
+        endedByHand = false;
     }
 
     public NodeState done() {
         return new NodeState(
                 name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq,
                 firstSeq, sentAt, silence, guardKind, settingsVersion, running, pool, host, bases,
-                refused, replaced, fencing, roles, watchdog, readiness, guard, promisesEnded, refusedAt);
+                refused, replaced, fencing, roles, watchdog, readiness, guard, promisesEnded, refusedAt, endedByHand, unstable);
     }
 }

@@ -50,6 +50,8 @@ import java.util.function.Consumer;
  * @param guard what its guard promises and hears, as its last beat says; null if it gives no promises
  * @param promisesEnded the other guards promise it nothing until it beats again
  * @param refusedAt offset of the first beat of the refused incarnation, if its guard gives promises; otherwise -1
+ * @param endedByHand whether it was a person who ended its promises
+ * @param unstable takes no guest and gives its guests away, as its process crashes again and again
  */
 public record NodeState(
         String name,
@@ -79,7 +81,9 @@ public record NodeState(
         NodeReadiness readiness,
         GuardReport guard,
         boolean promisesEnded,
-        long refusedAt) {
+        long refusedAt,
+        boolean endedByHand,
+        boolean unstable) {
 
     /** So many beats of an incarnation may pass before it has looked at its pool; one that names none then has none. */
     public static final int BEATS_UNTIL_LOOKED = 60;
@@ -98,7 +102,7 @@ public record NodeState(
             WatchdogState watchdog, NodeReadiness readiness) {
         this(name, incarnation, bootId, liveness, draining, maintenance, shutdown, poolVerdict, lastOffset, lastSeq, firstSeq,
                 sentAt, silence, guardKind, settingsVersion, running, pool, host, bases, refused, replaced, fencing, roles, watchdog,
-                readiness, null, false, -1);
+                readiness, null, false, -1, false, false);
     }
 
     /** One of which nothing is known that is for virtual machines. */
@@ -153,7 +157,7 @@ public record NodeState(
         return poolVerdict == null ? null : poolVerdict.standing();
     }
 
-    /** How people closed it to guests; null if they did not. */
+    /** How it was closed to guests; null if it was not. */
     public String closed() {
         if (fencing != null && fencing.closed() != null) {
             return fencing.closed();
@@ -164,12 +168,15 @@ public record NodeState(
         if (shutdown != null) {
             return "being shut down";
         }
-        return draining ? "being drained" : null;
+        if (draining) {
+            return "being drained";
+        }
+        return unstable ? "unstable" : null;
     }
 
     /** Whether the guests that run on it are to move to other nodes. */
     public boolean givesGuestsAway() {
-        return draining || maintenance || shutdown == ShutdownPolicy.MIGRATE || shutdown == ShutdownPolicy.FAILOVER
+        return draining || maintenance || unstable || shutdown == ShutdownPolicy.MIGRATE || shutdown == ShutdownPolicy.FAILOVER
                 || fencing != null && fencing.test() != null;
     }
 
@@ -286,8 +293,15 @@ public record NodeState(
         return edit(edit -> edit.refusedAt = offset);
     }
 
-    public NodeState withPromisesEnded(boolean next) {
-        return edit(edit -> edit.promisesEnded = next);
+    public NodeState withPromisesEnded(boolean ended, boolean byHand) {
+        return edit(edit -> {
+            edit.promisesEnded = ended;
+            edit.endedByHand = byHand;
+        });
+    }
+
+    public NodeState withUnstable(boolean next) {
+        return edit(edit -> edit.unstable = next);
     }
 
     NodeState withBases(Map<String, Base> next) {

@@ -34,7 +34,7 @@ class GuardLifecycleTest {
     private static final Incarnation SECOND = new Incarnation(1, 2);
     private static final long CLIENT = 1;
     private static final long OTHER_CLIENT = 2;
-    private static final GuardInput ASK_DUE = new GuardInput.AskDue(Duration.ZERO, false, true);
+    private static final GuardInput ASK_DUE = new GuardInput.AskDue(Duration.ZERO, false, true, List.of());
     private static final GuardAction STOP_DEVICE = new GuardAction.StopDevice();
 
     private GuardState state = GuardState.atStart(false, null, Map.of(), Duration.ZERO);
@@ -269,7 +269,7 @@ class GuardLifecycleTest {
 
         take(new GuardInput.Disconnected(CLIENT));
 
-        assertThat(take(new GuardInput.AskDue(now, true, false)))
+        assertThat(take(new GuardInput.AskDue(now, true, false, List.of())))
                 .singleElement()
                 .isInstanceOfSatisfying(
                         GuardAction.SendAsk.class,

@@ -85,7 +85,7 @@ final class PeerKeys {
     /** Empty for anything but a new datagram of a known guard. A node may announce another's key, so an id may name several. */
     Optional<Verified> verify(ByteBuffer bytes) {
         return byNode.values().stream()
-                .filter(peer -> bytes.remaining() == Datagram.BYTES && peer.id() == Datagram.senderOf(bytes))
+                .filter(peer -> Datagram.hasValidSize(bytes) && peer.id() == Datagram.senderOf(bytes))
                 .flatMap(peer -> Datagram.read(bytes.duplicate(), peer.from())
                         .filter(datagram -> isNew(peer, datagram))
                         .map(datagram -> new Verified(peer.node(), datagram))
@@ -94,7 +94,11 @@ final class PeerKeys {
     }
 
     private static boolean isNew(Peer peer, Datagram datagram) {
-        int series = datagram.path() + (datagram.kind() == Datagram.Kind.ASK ? 0 : Datagram.MOST_PATHS);
+        int series = datagram.path() + Datagram.MOST_PATHS * switch (datagram.kind()) {
+            case ASK -> 0;
+            case YES, NO -> 1;
+            case SERVING -> 2;
+        };
         Duration newest = peer.newest().get(series);
         if (newest != null && newest.compareTo(datagram.ask().sentAt()) >= 0) {
             return false;

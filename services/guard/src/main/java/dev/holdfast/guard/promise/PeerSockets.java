@@ -46,7 +46,7 @@ final class PeerSockets {
     private final BlockingQueue<Task> tasks = new ArrayBlockingQueue<>(MOST_TASKS);
     private final Map<String, DatagramChannel> sockets = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
-    private final ByteBuffer received = ByteBuffer.allocate(Datagram.BYTES + 1);
+    private final ByteBuffer received = ByteBuffer.allocate(Datagram.MOST_BYTES + 1);
     private PeerKeys keys;
     private String lastFailure;
     private volatile String publicKey;

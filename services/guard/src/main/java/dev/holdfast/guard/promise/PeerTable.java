@@ -103,7 +103,7 @@ final class PeerTable {
 
     void received(String other, Datagram datagram, Duration now) {
         heardAt.put(other, now);
-        if (datagram.kind() != Datagram.Kind.ASK
+        if ((datagram.kind() == Datagram.Kind.YES || datagram.kind() == Datagram.Kind.NO)
                 && datagram.path() < pathsTo(other).size()) {
             answeredAt.put(pathsTo(other).get(datagram.path()), now);
         }

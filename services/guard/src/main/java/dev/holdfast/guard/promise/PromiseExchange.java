@@ -5,6 +5,7 @@ import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GuardContact;
 import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.PeerPaths;
+import dev.holdfast.core.promise.ServingRuns;
 import dev.holdfast.guard.protocol.PeerList;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,8 +118,13 @@ public final class PromiseExchange {
         return key == null ? null : peers.contactToTell(key, now);
     }
 
-    /** Sends it to each voter on each path. */
-    public void send(Ask ask, Duration now) {
+    /**
+     * Sends it to each voter on each path.
+     *
+     * @param serving null to ask for a promise; otherwise it only says which guests serve
+     */
+    public void send(Ask ask, @Nullable ServingRuns serving, Duration now) {
+        Datagram.Kind kind = serving == null ? Datagram.Kind.ASK : Datagram.Kind.SERVING;
         PeerSockets open = sockets;
         if (open == null) {
             return;
@@ -129,7 +135,7 @@ public final class PromiseExchange {
         for (String voter : peers.otherVoters()) {
             List<NetworkPath> paths = peers.pathsTo(voter);
             for (int path = 0; path < paths.size(); path++) {
-                open.send(voter, paths.get(path), new Datagram(Datagram.Kind.ASK, path, ask));
+                open.send(voter, paths.get(path), new Datagram(kind, path, ask, serving));
             }
         }
     }

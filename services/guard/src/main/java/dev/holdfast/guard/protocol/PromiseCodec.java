@@ -7,6 +7,11 @@ import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.promise.PeerPaths;
 import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The values of promises as fields of a frame. */
@@ -64,15 +69,30 @@ final class PromiseCodec {
             write(report.contact(), out);
         }
         out.duration(status.left()).duration(status.unacknowledged()).flag(status.onPromises());
+        // At the end, because a guard of release 0.4 sends none of it.
+        report.heard().forEach((node, guard) -> {
+            if (guard.serving() != null) {
+                out.text(node).duration(guard.serving().since()).number(guard.serving().epochs().size());
+                guard.serving().epochs().forEach(epoch -> out.number(epoch.longValue()));
+            }
+        });
     }
 
     static PromiseStatus status(WireIn in) {
-        GuardReport report = new GuardReport(
-                in.map(() -> heard(in)),
-                in.flag(),
-                in.map(() -> new PeerPaths(in.number(), in.list(in::text))),
-                in.flag() ? contact(in) : null);
-        return new PromiseStatus(report, in.duration(), in.duration(), in.flag());
+        Map<String, HeardGuard> heard = new HashMap<>(in.map(() -> heard(in)));
+        boolean isCovered = in.flag();
+        Map<String, PeerPaths> paths = in.map(() -> new PeerPaths(in.number(), in.list(in::text)));
+        GuardContact contact = in.flag() ? contact(in) : null;
+        Duration left = in.duration();
+        Duration unacknowledged = in.duration();
+        boolean isOnPromises = in.flag();
+        while (in.remaining() > 0) {
+            String node = in.text();
+            Duration since = in.duration();
+            ServingRuns serving = new ServingRuns(in.list(in::longNumber), since);
+            heard.computeIfPresent(node, (_, guard) -> guard.withGuests(serving, List.of()));
+        }
+        return new PromiseStatus(new GuardReport(heard, isCovered, paths, contact), left, unacknowledged, isOnPromises);
     }
 
     private static void write(HeardGuard guard, WireOut out) {

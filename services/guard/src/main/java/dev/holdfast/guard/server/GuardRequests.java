@@ -162,6 +162,7 @@ final class GuardRequests {
     private void setPeers(PeerList list, Asker asker, Duration now) {
         try {
             GuardState.Peers peers = parts.exchange().setPeers(list, now);
+            guard.carriers.nodeIsAt(list.address());
             confirm(new GuardInput.SetPeers(peers, list.refused()), asker);
         } catch (IOException failed) {
             asker.refuse(Refusal.INVALID, "cannot exchange promises: " + failed.getMessage());

@@ -52,6 +52,7 @@ final class GuardShell {
     final Helpers helpers = new Helpers();
     final ServiceProcesses services;
     final DiskWatch disks;
+    final CarrierWatch carriers = new CarrierWatch();
 
     private final Parts parts;
     private final WitnessClock witnessClock;
@@ -138,7 +139,8 @@ final class GuardShell {
             case GuardAction.KillGuests kill -> killGuests(kill.expiry(), now);
             case GuardAction.KillServices kill -> services.killHeartbeat(kill.why());
             case GuardAction.KillRecovery _ -> services.killRecovery();
-            case GuardAction.SendAsk send -> parts.exchange().send(send.ask(), now);
+            case GuardAction.SendAsk send -> parts.exchange().send(send.ask(), null, now);
+            case GuardAction.SendServing send -> parts.exchange().send(send.ask(), send.serving(), now);
             case GuardAction.AnswerAsk yes -> answer.accept(yes.promises());
         }
     }
@@ -169,6 +171,8 @@ final class GuardShell {
             if (arrival.ask().withoutLog()) {
                 parts.exchange().saveHeard(heard());
             }
+        } else if (arrival.datagram().serving() != null) {
+            take(new GuardInput.ServingTold(arrival.node(), arrival.ask(), arrival.datagram().serving()));
         } else if (arrival.isYes()) {
             take(new GuardInput.Promised(arrival.node(), arrival.ask()));
         }
@@ -195,7 +199,7 @@ final class GuardShell {
         nextAsk = now.plus(state.guarded().announcedLease().times().interval());
         Duration clock = WitnessClock.startingAt(presence.present().clockOrigin(), parts.machine())
                 .now();
-        take(new GuardInput.AskDue(clock, disks.hangs(), services.hasRecovery()));
+        take(new GuardInput.AskDue(clock, disks.hangs(), services.hasRecovery(), carriers.serving(parts.guests().living())));
         if (state.isGuarding()) {
             disks.servicesAre(state.guarded().services().state());
         }

@@ -78,6 +78,10 @@ final class GuestRun {
         return main;
     }
 
+    boolean isLiving() {
+        return !(phase instanceof GuestPhase.Ending);
+    }
+
     /** Whether a process of it may be there that is not known yet. */
     boolean mayHaveForked() {
         return forking;

@@ -126,6 +126,11 @@ final class GuestTable {
         return mains;
     }
 
+    /** The orders of the runs that have not ended. */
+    List<StartOrder> living() {
+        return runs.values().stream().filter(GuestRun::isLiving).map(GuestRun::order).toList();
+    }
+
     /** The guard was fed, and everything here may stay until then. */
     void fedUntil(Duration deadline) {
         addresses.keepUntil(deadline);

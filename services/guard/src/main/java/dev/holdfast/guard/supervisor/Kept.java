@@ -27,7 +27,7 @@ final class Kept {
     private final Log log;
     private final RestartPause pause = new RestartPause();
     private Process process;
-    private ProcessIdentity identity;
+    private volatile ProcessIdentity identity;
     private long startedNanos;
     private long startNotBeforeNanos = System.nanoTime();
     private Orphans orphans;

@@ -28,6 +28,9 @@ final class SilentGuard {
     /** Without an answer, one after the other, when it counts as dead already: it may be this process that stood still. */
     private static final int QUESTIONS = 2;
 
+    /** Recovery checks in several times a second. */
+    private static final Duration NO_CHECK_IN = Duration.ofSeconds(3);
+
     private final Path runFolder;
     private final Log log;
     /** The guard that answered last, and where it listens. */
@@ -39,6 +42,7 @@ final class SilentGuard {
     private volatile Duration answered = now();
 
     private volatile boolean armed;
+    private volatile boolean awaitsServices;
 
     SilentGuard(Path runFolder, Log log) {
         this.runFolder = runFolder;
@@ -52,6 +56,11 @@ final class SilentGuard {
     /** By its newest answer. */
     boolean isArmed() {
         return armed;
+    }
+
+    /** By its newest answer: it is armed, and no recovery service checks in. */
+    boolean awaitsServices() {
+        return awaitsServices;
     }
 
     private void run() {
@@ -116,6 +125,7 @@ final class SilentGuard {
         if (answer instanceof Answer.Given<GuardStatus>(GuardStatus status)) {
             answered = now();
             armed = status.state() == GuardStatus.State.ARMED;
+            awaitsServices = armed && status.sinceCheckIn().compareTo(NO_CHECK_IN) > 0;
             deadAt = AnswerRule.deadAt(status, asked);
         }
     }

@@ -46,7 +46,7 @@ final class Supervisor {
     private final SilentGuard questions;
     private final Optional<DeviceStop> watchdog;
     private final RelayStandIns relays;
-    private Stop stop = Stop.NOT_ASKED;
+    private volatile Stop stop = Stop.NOT_ASKED;
     private long stopDeadlineNanos;
     private long stopBeganNanos;
 
@@ -79,6 +79,7 @@ final class Supervisor {
         PidFile own = new PidFile(settings.runFolder(), "supervisor");
         own.write(ProcessIdentity.self());
         questions.watch();
+        new HungStart(settings.runFolder(), () -> questions.awaitsServices() && stop == Stop.NOT_ASKED, node::identity, log::say).watch();
         step();
         while (stop != Stop.DONE) {
             Runnable event = events.poll(untilNext().toMillis() + 1, TimeUnit.MILLISECONDS);

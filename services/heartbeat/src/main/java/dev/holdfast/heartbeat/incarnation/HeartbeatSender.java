@@ -80,7 +80,7 @@ final class HeartbeatSender {
                 log.writer(),
                 guard,
                 listener);
-        this.announcer = new Announcer(guard, incarnation, dependencies.leaseClock());
+        this.announcer = new Announcer(guard, incarnation, dependencies.leaseClock(), dependencies.additions());
         heart.nameRoles(() -> roles);
         heart.announceTo(announcer);
     }

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.PoolHealth;
+import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.heartbeat.GuardPeers;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.LeaseClock;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * What outlives an incarnation: clocks, clients, codecs.
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
  * @param hangingDisk the folder of volumes whose disk hangs; answered as the pool is
  * @param acks told how long the log took to acknowledge each beat; must not block
  * @param heard told of each heartbeat that is read, with its offset; must not block
+ * @param additions adds the results of probes and the count of crashes to the guard's report; must not block
  */
 public record Surroundings(
         AgentFacts facts,
@@ -45,7 +48,8 @@ public record Surroundings(
         Supplier<MachineHost> host,
         Supplier<Optional<Path>> hangingDisk,
         Consumer<Duration> acks,
-        ObjLongConsumer<Heartbeat> heard) {
+        ObjLongConsumer<Heartbeat> heard,
+        UnaryOperator<GuardReport> additions) {
 
     /** The encoder of one service of this node. */
     RecordEncoder encoder(String service) {

@@ -52,7 +52,8 @@ final class TestNode {
                 () -> null,
                 Optional::empty,
                 took -> {},
-                (beat, offset) -> {});
+                (beat, offset) -> {},
+                report -> report);
     }
 
     private record LoopbackGuards() implements GuardPeers.Places {

@@ -223,7 +223,8 @@ final class NodeBeans {
             NodeDisks disks,
             FenceService fencing,
             DecisionWatch watch,
-            Tally tally) {
+            Tally tally,
+            ReportAdditions additions) {
         Supplier<PoolHealth> volumes = () -> pool.newestUnder(watch.cluster().map(ClusterView::rules).orElse(null));
         MachineClock clock = SystemClock.INSTANCE;
         ClockReading origin = clock.read();
@@ -234,9 +235,17 @@ final class NodeBeans {
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);
-                }));
+                },
+                additions::addTo));
         host.onCarrierLoss(agent::beatEarly);
         return agent;
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    @Requires(property = NodeServices.HEARTBEAT, value = "true")
+    ReportAdditions reportAdditions(AgentFacts facts, NodeConfig config, DecisionWatch watch, Routes routes) {
+        return new ReportAdditions(facts, config.isVoter(), watch, routes);
     }
 
     @Bean(preDestroy = "close")

@@ -8,6 +8,7 @@ import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;
+import dev.holdfast.guard.LiveAddress;
 import dev.holdfast.heartbeat.incarnation.Agent;
 import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.node.NodeService;
@@ -18,6 +19,8 @@ import dev.holdfast.quorum.QuorumRoles;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Services of a node in one Micronaut context: all of them, or some, while the others run in processes of their own. What
@@ -114,6 +118,9 @@ public final class NodeServices implements NodeService {
                 .banner(false)
                 .start();
         context.getBean(EmbeddedServer.class).start();
+        if (beats) {
+            noteLiveAddress();
+        }
         // Made now, so that a setting they refuse ends this process.
         Optional<QuorumService> quorum = context.findBean(QuorumService.class);
         Optional<Agent> agent = context.findBean(Agent.class);
@@ -142,6 +149,14 @@ public final class NodeServices implements NodeService {
         });
     }
 
+    private void noteLiveAddress() {
+        try {
+            LiveAddress.write(folder.run(), InetAddress.getByName(config.address()).getHostAddress(), Ports.http(services.names()));
+        } catch (IOException diskFull) {
+            LoggerFactory.getLogger(NodeServices.class).warn("Cannot note the address of /live for the supervisor: {}", diskFull.toString());
+        }
+    }
+
     /** What the heartbeat of this process sees of the quorum; also before the start. */
     public QuorumObservation look() {
         return looks.get();
@@ -164,6 +179,8 @@ public final class NodeServices implements NodeService {
             return;
         }
         context.getBean(IdsFirst.class).close();
+        // First, so that a stop which takes too long does not count as a crash.
+        context.findBean(ReportAdditions.class).ifPresent(ReportAdditions::close);
         if (services.has(ServiceName.REPLICATION)) {
             // While this node still helps to record it.
             endOfMirrors.accept(context.getBean(Volumes.class));

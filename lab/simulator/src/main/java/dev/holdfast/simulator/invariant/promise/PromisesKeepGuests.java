@@ -5,6 +5,7 @@ import dev.holdfast.core.event.FenceEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.state.ClusterState;
@@ -140,13 +141,27 @@ public final class PromisesKeepGuests extends Invariant {
     @Override
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
         switch (decision.event()) {
-            case NodeEvent.PromisesEnded ended ->
+            case NodeEvent.PromisesEnded ended when isByTime(ended, after) ->
                 requireDue(decision, of(ended.node(), ended.incarnation()), inputNanos);
             case FenceEvent.FenceNode order
-            when order.purpose() == CutPurpose.FAILURE ->
+            when order.purpose() == CutPurpose.FAILURE && !isGivenUp(after, order.node()) ->
                 requireUnheard(decision, of(order.node(), order.incarnation()), inputNanos);
             default -> {}
         }
+    }
+
+    /** Since rules 5, {@code ServingIsSpared} judges the end for a node with guests. */
+    private static boolean isByTime(NodeEvent.PromisesEnded ended, ClusterState state) {
+        return !ended.byHand() && (!state.hasRules(RulesVersion.V5) || state.guestsOn(ended.node()).isEmpty());
+    }
+
+    /** Whether the node has lost its promises, and its guard says that no guest serves. */
+    private static boolean isGivenUp(ClusterState state, String node) {
+        return state.hasRules(RulesVersion.V5)
+                && state.node(node).promisesEnded()
+                && state.nodes().values().stream()
+                        .map(witness -> witness.guard() == null ? null : witness.guard().heard().get(node))
+                        .anyMatch(heard -> heard != null && heard.serving() != null && heard.serving().epochs().isEmpty());
     }
 
     /** {@link EvidenceSuffices} checks that the evidence is true. */

@@ -116,7 +116,9 @@ final class AlertWords {
     private static String running(ClusterState state, GuestState guest, GuestPhase.Running running) {
         NodeState node = state.node(running.runner().node());
         if (OnPromises.of(state, node).isPresent()) {
-            return " runs on " + node.name() + " on promises";
+            return OnPromises.whyNotServing(state, guest)
+                    .map(cause -> " does not serve on " + node.name() + ": " + cause.originalText())
+                    .orElse(" runs on " + node.name() + " on promises");
         }
         if (!node.isLive()) {
             return " ran on " + node.name() + ", which is not live";
@@ -231,6 +233,9 @@ final class AlertWords {
         if (before.compareTo(CLOCK_STEPS) > 0) {
             lines.add(
                     "It has been silent several times in the last minutes. See logs/node.log on " + node.name() + ".");
+        }
+        if (promised.get().isKept()) {
+            lines.add("Its guests run on, and are not replicated. If it cannot be repaired soon: " + promised.get().remedy() + ".");
         }
         Duration fencedIn = promised.get().fencedIn();
         if (fencedIn != null) {

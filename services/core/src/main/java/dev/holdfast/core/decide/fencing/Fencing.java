@@ -4,6 +4,7 @@ import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.GuestService;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Silence;
 import dev.holdfast.core.decide.membership.Testimony;
@@ -31,6 +32,7 @@ import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -190,6 +192,17 @@ public final class Fencing implements Stage {
 
     /** Fences the present incarnation of the node, and discharges what ran there. */
     static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, Reason proof) {
+        fence(turn, node, rule, evidence, proof, PromiseRules.lastHeardAt(turn.state(), node));
+    }
+
+    /** The state after a fence of the node, if its guard were heard until then. It decides nothing. */
+    public static ClusterState supposed(Turn turn, NodeState node, Duration heardUntil) {
+        Turn trial = new Turn(turn.state(), turn.input());
+        fence(trial, node, Rule.R6_SILENCE, List.of(), Reason.of("fence-supposed", "supposed"), heardUntil);
+        return trial.state();
+    }
+
+    private static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, Reason proof, Duration heardUntil) {
         turn.decide(rule, evidence, proof, text -> new NodeEvent.NodeFenced(node.name(), node.incarnation(), text));
         Incarnation fenced = node.incarnation();
         discharge(
@@ -197,7 +210,7 @@ public final class Fencing implements Stage {
                 node.name(),
                 rule,
                 runner -> !runner.incarnation().isNewerThan(fenced),
-                node.isDisarmed() ? null : PromiseRules.lastHeardAt(turn.state(), node),
+                runner -> node.isDisarmed() ? null : GuestService.wroteUntil(turn.state(), node, runner, heardUntil),
                 Reason.of("incarnation-fenced", "%s/%s is fenced", node.name(), fenced));
     }
 
@@ -207,19 +220,19 @@ public final class Fencing implements Stage {
             if (node.incarnation() != null && turn.state().hasRunnerBefore(node.name(), node.incarnation())) {
                 discharge(turn, node.name(), Rule.R1_INCARNATION,
                         runner -> node.incarnation().isNewerThan(runner.incarnation()),
-                        null, Reason.of("new-incarnation", "%s is %s now", node.name(), node.incarnation()));
+                        _ -> null, Reason.of("new-incarnation", "%s is %s now", node.name(), node.incarnation()));
             }
         }
     }
 
     private static void discharge(
-            Turn turn, String node, Rule rule, Predicate<Runner> which, Duration sentAt,
+            Turn turn, String node, Rule rule, Predicate<Runner> which, Function<Runner, Duration> sentAt,
             Reason proof) {
         for (GuestState guest : turn.state().guestsOn(node)) {
             for (Runner runner : guest.runners()) {
                 if (runner.node().equals(node) && which.test(runner)) {
                     turn.decide(rule, proof, text -> new GuestEvent.RunnerDischarged(
-                            guest.name(), runner, Ending.LOST, sentAt, null, text));
+                            guest.name(), runner, Ending.LOST, sentAt.apply(runner), null, text));
                 }
             }
         }

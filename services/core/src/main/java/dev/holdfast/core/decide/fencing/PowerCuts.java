@@ -4,6 +4,7 @@ import static dev.holdfast.core.state.Liveness.FENCED;
 import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.GuestService;
 import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.event.Evidence;
@@ -156,7 +157,7 @@ final class PowerCuts {
             return Reason.of("already-fenced", "%s is already fenced", node.name());
         }
         if (cut.purpose() == CutPurpose.FAILURE
-                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset() || isHeard(state, node))) {
+                && (node.liveness() != SUSPECT || node.lastOffset() != cut.lastOffset() || isSpared(state, node))) {
             return Reason.of("heard-again", "%s was heard from again", node.name());
         }
         Duration limit = LevelSteps.longest(state.settings().fencing().levels(node.name(), cut.levels()));
@@ -221,7 +222,7 @@ final class PowerCuts {
                 && (node.fencing().test() == null || node.fencing().test().stage() == FenceTestStage.MOVING)
                 && tries(node, CutPurpose.FAILURE).size() < MOST_ORDERS
                 && isSilentFor(state, node, patience)
-                && !isHeard(state, node)
+                && !isSpared(state, node)
                 && !state.guestsOn(node.name()).isEmpty();
         List<FenceLevel> levels = due ? usable(state, node) : List.of();
         if (!levels.isEmpty()) {
@@ -248,9 +249,14 @@ final class PowerCuts {
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
-        Predicate<NodeState> hearsNoGuard = witness -> PromiseRules.hasNotHeard(witness, node.name(), patience);
+        Predicate<NodeState> hearsNoGuard =
+                witness -> PromiseRules.hasNotHeard(witness, node.name(), patience) || GuestService.isCutOff(state, node);
         return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
                 && Testimony.provenBy(state, node, patience, hearsNoGuard) >= Majority.WITNESSES;
+    }
+
+    private static boolean isSpared(ClusterState state, NodeState node) {
+        return isHeard(state, node) && !GuestService.isCutOff(state, node);
     }
 
     /** A node whose guard asks for promises has power, and its guests run. */

@@ -1,9 +1,7 @@
 package dev.holdfast.core.decide.membership;
 
-import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.event.Event;
 import dev.holdfast.core.event.NodeEvent;
-import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Majority;
@@ -19,6 +17,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the decision maker reads from the promises in heartbeats (rules V5 and V7). */
 public final class PromiseRules {
@@ -81,50 +80,40 @@ public final class PromiseRules {
         return switch (event) {
             case NodeEvent.NodeFenced fenced -> Optional.of(new RefusalChange(fenced.node(), true));
             case NodeEvent.PromisesEnded ended -> Optional.of(new RefusalChange(ended.node(), true));
+            case NodeEvent.PromisesRestored restored -> Optional.of(new RefusalChange(restored.node(), false));
             case NodeEvent.SuspicionCleared cleared -> Optional.of(new RefusalChange(cleared.node(), false));
             case NodeEvent.NodeJoined joined -> Optional.of(new RefusalChange(joined.node(), false));
             default -> Optional.empty();
         };
     }
 
-    /** V7: ends the promises to each node that lives on them although the log moves. */
-    public static void endOverdue(Turn turn) {
-        ClusterState state = turn.state();
-        for (NodeState node : state.nodes().values()) {
-            boolean silent = !node.isLive() && node.liveness() != Liveness.ABSENT;
-            if (silent
-                    && !isRefused(node)
-                    && !node.isDisarmed()
-                    && !state.settings().disarmed()) {
-                endIfOverdue(turn, node);
-            }
-        }
+    /** What the node's guard says of its services; empty if no live voter hears it. */
+    public static Optional<ServicesState> servicesOf(ClusterState state, NodeState node) {
+        return heard(state, node).map(HeardGuard::services).max(Comparator.naturalOrder());
     }
 
-    private static void endIfOverdue(Turn turn, NodeState node) {
-        ClusterState state = turn.state();
-        ServicesState services = hearing(state, node.name()).stream()
-                .map(witness -> heardBy(witness, node.name()).services())
-                .max(Comparator.naturalOrder())
-                .orElse(null);
-        if (services == null) {
-            return;
-        }
-        Duration limit = limit(services);
+    /** What the live voters that hear the node's guard say of it. */
+    static Stream<HeardGuard> heard(ClusterState state, NodeState node) {
+        return hearing(state, node.name()).stream().map(witness -> heardBy(witness, node.name()));
+    }
+
+    /** Whether K witnesses have missed the node for so long on a moving log. A stall of the log counts as nothing. */
+    public static boolean isSilentFor(ClusterState state, NodeState node, Duration time) {
         long rounds = Math.max(
                 state.settings().suspectRounds(),
-                Math.ceilDiv(limit.toNanos(), state.settings().timing().beat().toNanos()));
-        if (Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
-                && Testimony.provenBy(state, node, limit) >= Majority.WITNESSES) {
-            turn.decide(
-                    Rule.PROMISES,
-                    Testimony.of(state, node),
-                    reason(services, DurationText.of(limit)),
-                    text -> new NodeEvent.PromisesEnded(node.name(), node.incarnation(), text));
-        }
+                Math.ceilDiv(time.toNanos(), state.settings().timing().beat().toNanos()));
+        return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
+                && Testimony.provenBy(state, node, time) >= Majority.WITNESSES;
     }
 
-    /** How long the guests of a node with such services run on while it sends no heartbeats. */
+    /** Why the promises end by time alone; empty while they last. Since rules 5 that holds only for a node without guests. */
+    public static Optional<Reason> overdue(ClusterState state, NodeState node) {
+        return servicesOf(state, node)
+                .filter(services -> isSilentFor(state, node, limit(services)))
+                .map(services -> reason(services, DurationText.of(limit(services))));
+    }
+
+    /** How long a node with such services is waited for while it sends no heartbeats. */
     public static Duration limit(ServicesState services) {
         return switch (services) {
             case RUNNING -> WITHOUT_HEARTBEATS;
@@ -141,7 +130,7 @@ public final class PromiseRules {
         };
     }
 
-    private static HeardGuard heardBy(NodeState witness, String node) {
+    static HeardGuard heardBy(NodeState witness, String node) {
         return witness.guard() == null ? null : witness.guard().heard().get(node);
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * any request                          it is another cluster
- * ConfirmOff                           the node has sent a heartbeat since, or has a newer incarnation
+ * ConfirmOff, EndPromises              the node has sent a heartbeat since, or has a newer incarnation
  * drain, shutdown, replace, drill      the node has a newer incarnation
  * AcceptLoss                           the guest was started since, or the snapshot is another, or the loss larger
  * ClearGuest                           the guest was started since
@@ -141,7 +141,7 @@ public final class SeenRule {
         }
         boolean hasSent =
                 node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
-        return hasSent && request instanceof OperatorCommand.ConfirmOff
+        return hasSent && (request instanceof OperatorCommand.ConfirmOff || request instanceof OperatorCommand.EndPromises)
                 ? Reason.of(
                         "heartbeat-since",
                         "%s has sent a heartbeat since you looked, so it was not off; it is %s now",

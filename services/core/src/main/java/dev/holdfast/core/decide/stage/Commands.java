@@ -13,6 +13,7 @@ import dev.holdfast.core.decide.order.Dependents;
 import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.decide.plan.IsoRules;
 import dev.holdfast.core.decide.plan.PlanRules;
+import dev.holdfast.core.decide.promise.PromiseEnds;
 import dev.holdfast.core.decide.replica.SeenRule;
 import dev.holdfast.core.decide.snapshot.ActionRules;
 import dev.holdfast.core.decide.snapshot.LastCopies;
@@ -73,6 +74,7 @@ public final class Commands {
             case OperatorCommand.RequestIso iso -> IsoRules.order(turn, command, iso).ifPresent(refusal -> answer(turn, command, refusal));
             case OperatorCommand.DeleteGuestData delete -> answer(turn, command, Deletions.answer(turn, delete.guest()));
             case OperatorCommand.DeclareGuest _, OperatorCommand.ConfirmOff _ -> { }
+            case OperatorCommand.EndPromises end -> onNode(turn, command, node -> PromiseEnds.byHand(turn, node, command.who(), end.force()));
             case OperatorCommand.DrainNode _ -> onNode(turn, command, node -> NodeCommands.drain(turn, node));
             case OperatorCommand.BeginMaintenance _ -> onNode(turn, command, node -> NodeCommands.beginMaintenance(turn, node));
             case OperatorCommand.EndMaintenance _ -> onNode(turn, command, node -> NodeCommands.endMaintenance(turn, node));

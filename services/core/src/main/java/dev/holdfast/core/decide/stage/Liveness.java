@@ -8,8 +8,9 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.decide.membership.CrashLoops;
 import dev.holdfast.core.decide.membership.Testimony;
+import dev.holdfast.core.decide.promise.PromiseEnds;
 import dev.holdfast.core.decide.start.Pools;
 import dev.holdfast.core.decide.start.Runners;
 import dev.holdfast.core.event.ClusterEvent;
@@ -118,7 +119,8 @@ public final class Liveness implements Stage {
         Pools.judge(turn, beat);
         checkRunning(turn, beat);
         suspectTheSilent(turn, beat);
-        PromiseRules.endOverdue(turn);
+        CrashLoops.judge(turn, turn.state().node(beat.node()));
+        PromiseEnds.run(turn);
     }
 
     /**

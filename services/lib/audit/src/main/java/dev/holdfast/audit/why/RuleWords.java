@@ -1,8 +1,6 @@
 package dev.holdfast.audit.why;
 
-import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.event.Rule;
-import dev.holdfast.core.guest.DurationText;
 
 /** Rules in the words of an operator. */
 public final class RuleWords {
@@ -37,9 +35,8 @@ public final class RuleWords {
             case POWER_FENCING -> "only the log orders a cut of power, and only by a tested level";
             case ROLES -> "the leading roles leave the busiest node";
             case WATCHDOG -> "a watchdog device must reset its host in time";
-            case PROMISES -> "while the log moves, a node without heartbeats gets promises for "
-                    + DurationText.of(PromiseRules.WITHOUT_HEARTBEATS) + ", or for " + DurationText.of(PromiseRules.WITHOUT_SERVICES)
-                    + " while its services restart";
+            case PROMISES -> "a node without heartbeats loses its promises only if its fence helps a guest, and one that keeps crashing "
+                    + "gives its guests away";
             case LOG_GAP -> "a longer gap of the log raises the lease of profile quick";
             case BACKUP -> "a node that holds a replica and does not run the guest backs it up; a test restore proves a backup";
             case ALERT -> "one live node sends each alert; another is named if it fails or does not report within 60 s";

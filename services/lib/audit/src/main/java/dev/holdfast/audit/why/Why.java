@@ -320,7 +320,8 @@ public final class Why {
             if (decision.event() instanceof NodeEvent.NodeSuspected suspected && suspected.incarnation().equals(incarnation)) {
                 silence.clear();
                 silence.add(decision);
-            } else if (decision.event() instanceof NodeEvent.PromisesEnded ended && ended.incarnation().equals(incarnation)) {
+            } else if (decision.event() instanceof NodeEvent.PromisesEnded ended && ended.incarnation().equals(incarnation)
+                    || decision.event() instanceof NodeEvent.PromisesRestored restored && restored.incarnation().equals(incarnation)) {
                 silence.add(decision);
             }
         }

@@ -72,6 +72,7 @@ public final class SchemaGate {
                                 && (move.cold() || move.live() || move.bytesPerSecond() != 0)
                         || command.request() instanceof OperatorCommand.PlanRequest
                         || command.request() instanceof OperatorCommand.TestWatchdog
+                        || command.request() instanceof OperatorCommand.EndPromises
                         || command.request() instanceof OperatorCommand.GuestMaintenanceRequest;
             case ClusterSettings settings ->
                 settings.fencing() != null

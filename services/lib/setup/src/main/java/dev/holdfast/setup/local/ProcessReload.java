@@ -6,8 +6,6 @@ import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.release.NodeVersions;
 import dev.holdfast.cluster.release.UpgradeCheck;
 import dev.holdfast.cluster.release.VersionReport;
-import dev.holdfast.core.decide.membership.PromiseRules;
-import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.node.process.GuardLook;
 import dev.holdfast.node.process.ReloadRequest;
@@ -145,9 +143,7 @@ public record ProcessReload(
             if (!Waiting.until(
                     () -> obstacle.updateAndGet(_ -> whyNotBack(old, http)) == null, within, BETWEEN_LOOKS)) {
                 throw Failure.failed(config.node() + " is not back after " + within.toSeconds() + " s: "
-                        + obstacle.get() + ". A node that"
-                        + " sends no heartbeats is fenced after " + DurationText.of(PromiseRules.WITHOUT_SERVICES)
-                        + ". See "
+                        + obstacle.get() + ". Its guests run on meanwhile, and are not replicated. See "
                         + folder.logs().resolve("node.log"));
             }
         }

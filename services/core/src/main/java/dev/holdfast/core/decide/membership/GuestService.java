@@ -1,0 +1,183 @@
+package dev.holdfast.core.decide.membership;
+
+import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
+import dev.holdfast.core.reason.Reason;
+import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestPhase;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a guest serves its clients while its node sends no heartbeats (rule V7). */
+@NullMarked
+public enum GuestService {
+    SERVES,
+    /** It is meant to be stopped, or the node has only the idle end of its live migration. */
+    NOT_NEEDED,
+    /** It does not run, and the node is still waited for. */
+    PENDING,
+    /** The same, for too long. */
+    STALLED,
+    /** The node's guard is of release 0.4, and the node was waited for long enough. */
+    UNKNOWN,
+    /** The mirror's link may still work, on another network than the log. */
+    WRITES_MAY_WAIT,
+    WRITES_WAIT,
+    DISK_HANGS,
+    DEAD_OR_CUT_OFF,
+    SILENT;
+
+    /** A VM whose writes wait is given up so early that a guest beside it still loses less than 2 minutes. */
+    private static final Duration BESIDE_OTHERS = Duration.ofSeconds(90);
+
+    /** Why it needs a failover. */
+    public Reason reason() {
+        return switch (this) {
+            case SERVES, NOT_NEEDED -> throw new IllegalStateException(this + " needs no failover");
+            case STALLED, PENDING -> Reason.of("guest-stalled", "it does not run, and waits for its node");
+            case UNKNOWN -> Reason.of("guard-too-old", "its guard is too old to say whether it serves");
+            case WRITES_MAY_WAIT -> Reason.of("writes-may-wait", "its writes may wait for its mirror");
+            case WRITES_WAIT -> Reason.of("writes-wait", "its writes wait for its mirror");
+            case DISK_HANGS -> Reason.of("guest-disk-hangs", "its disk hangs");
+            case DEAD_OR_CUT_OFF -> Reason.of("dead-or-cut-off", "it has ended, or its network has no carrier");
+            case SILENT -> Reason.of("silent-from-outside", "it does not answer the other nodes");
+        };
+    }
+
+    /** Whether it is ended only if it can then start elsewhere. */
+    public boolean mayServe() {
+        return this == SERVES || this == UNKNOWN || this == WRITES_MAY_WAIT;
+    }
+
+    /** Whether it is a reason to fence the node. */
+    public boolean needsFailover() {
+        return this != SERVES && this != NOT_NEEDED && this != PENDING;
+    }
+
+    /** Each guest that may run on the node, or cannot go on without it. */
+    public static SortedMap<String, GuestService> on(ClusterState state, NodeState node) {
+        SortedMap<String, GuestService> all = new TreeMap<>();
+        state.guestsOn(node.name()).forEach(guest -> all.put(guest.name(), of(state, node, guest)));
+        state.unsettledGuests().stream()
+                .map(state.guests()::get)
+                .filter(guest -> guest.runners().isEmpty())
+                .filter(guest -> guest.hasNewestVolumeOn(node.name()) || node.name().equals(guest.destination()))
+                .forEach(guest -> all.put(guest.name(), of(state, node, guest)));
+        all.values().removeIf(NOT_NEEDED::equals);
+        return all;
+    }
+
+    public static GuestService of(ClusterState state, NodeState node, GuestState guest) {
+        boolean isIgnored = guest.requested() == RequestedState.IGNORED && guest.mayRunOn(node.name());
+        if (!(guest.isWanted() || isIgnored) || guest.isPassiveOn(node.name())) {
+            return NOT_NEEDED;
+        }
+        ServicesState services = PromiseRules.servicesOf(state, node).orElse(ServicesState.RUNNING);
+        boolean isOverdue = PromiseRules.isSilentFor(state, node, PromiseRules.limit(services));
+        Runner runner = activeRun(guest);
+        ServingRuns serving = servingRuns(state, node).orElse(null);
+        boolean isListed = runner != null && (serving == null || serving.has(runner.epoch()));
+        if (!isListed && !(guest.phase() instanceof GuestPhase.Running)) {
+            // A planned stop or move may be under way, which loses nothing if the node comes back.
+            return isOverdue ? STALLED : PENDING;
+        }
+        if (services == ServicesState.DISK_HANGS) {
+            return DISK_HANGS;
+        }
+        if (runner == null || !isListed) {
+            return DEAD_OR_CUT_OFF;
+        }
+        if (isSilent(state, node, guest, runner)) {
+            return SILENT;
+        }
+        return ofMirror(state, node, guest, services).orElse(serving == null && isOverdue ? UNKNOWN : SERVES);
+    }
+
+    /** Null unless a run of it may be serving. */
+    private static @Nullable Runner activeRun(GuestState guest) {
+        return switch (guest.phase()) {
+            case GuestPhase.Starting starting -> starting.runner();
+            case GuestPhase.Running running -> running.runner();
+            case GuestPhase.Stopping stopping -> stopping.failing() ? null : stopping.runner();
+            case GuestPhase.Idle _,
+                    GuestPhase.Promoting _,
+                    GuestPhase.Promoted _,
+                    GuestPhase.Handing _,
+                    GuestPhase.Errored _ -> null;
+        };
+    }
+
+    private static boolean isSilent(ClusterState state, NodeState node, GuestState guest, Runner runner) {
+        long witnesses = PromiseRules.heard(state, node)
+                .filter(heard -> heard.silent().contains(runner.epoch()))
+                .count();
+        return witnesses >= Majority.WITNESSES && guest.supervised().maintenance() == null;
+    }
+
+    /** Rules M1 and M2: no write is done without the node's process, and none without the mirror until the log has ended that. */
+    private static Optional<GuestService> ofMirror(
+            ClusterState state, NodeState node, GuestState guest, ServicesState services) {
+        if (!hasMirror(guest)) {
+            return Optional.empty();
+        }
+        if (services == ServicesState.RUNNING) {
+            return Optional.of(WRITES_MAY_WAIT)
+                    .filter(_ -> guest.completeMirror().isPresent()
+                            && PromiseRules.isSilentFor(state, node, PromiseRules.WITHOUT_HEARTBEATS));
+        }
+        boolean isAlone = state.guestsOn(node.name()).stream().allMatch(GuestService::hasMirror);
+        return Optional.of(WRITES_WAIT)
+                .filter(_ -> PromiseRules.isSilentFor(state, node, isAlone ? PromiseRules.WITHOUT_SERVICES : BESIDE_OTHERS));
+    }
+
+    private static boolean hasMirror(GuestState guest) {
+        return guest.mirror() != null
+                && guest.mirror().takesWrites()
+                && guest.lastWriter() != null
+                && guest.lastWriter().epoch() == guest.mirror().epoch();
+    }
+
+    /** The newest word of the node's guard on its guests, also if that guard is no longer heard. */
+    public static Optional<ServingRuns> servingRuns(ClusterState state, NodeState node) {
+        return state.nodes().values().stream()
+                .filter(NodeState::isLive)
+                .map(witness -> PromiseRules.heardBy(witness, node.name()))
+                .filter(heard -> heard != null && heard.serving() != null)
+                .map(HeardGuard::serving)
+                .max(Comparator.comparing(ServingRuns::since));
+    }
+
+    /**
+     * Until when a run counts as having written, if its node's guard was heard until then. For a run that no client could reach, up to
+     * one lease is left out, as it is for a node that no guard hears.
+     */
+    public static Duration wroteUntil(ClusterState state, NodeState node, Runner runner, Duration heardUntil) {
+        return servingRuns(state, node)
+                .filter(serving -> state.hasRules(RulesVersion.V5) && !serving.has(runner.epoch()))
+                .map(serving -> Collections.max(List.of(node.sentAt(), serving.since(), heardUntil.minus(node.silence()))))
+                .filter(until -> until.compareTo(heardUntil) < 0)
+                .orElse(heardUntil);
+    }
+
+    /** Whether the node is cut off from the log and from all clients, and has been given up for that. */
+    public static boolean isCutOff(ClusterState state, NodeState node) {
+        return state.hasRules(RulesVersion.V5)
+                && node.promisesEnded()
+                && PromiseRules.servicesOf(state, node).equals(Optional.of(ServicesState.RUNNING))
+                && servingRuns(state, node).filter(serving -> serving.epochs().isEmpty()).isPresent();
+    }
+}
