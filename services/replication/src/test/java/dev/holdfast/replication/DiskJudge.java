@@ -90,6 +90,7 @@ final class DiskJudge {
     private final Set<Long> fledRot = new HashSet<>();
     private final Set<Long> unusedEdits = new HashSet<>();
     private final Set<String> nodesWithoutBitmap = new HashSet<>();
+    private final Set<String> nodesWithRottenIndexes = new HashSet<>();
     private final Set<String> nodesWithoutChecksums = new HashSet<>();
 
     /** The states that have the VM's last write. The later ones add a person's edits, which a dead host may keep as a branch. */
@@ -198,8 +199,13 @@ final class DiskJudge {
         }
     }
 
-    void checksumsAreLost(ModelNode node) {
+    /** Returns whether the spares rot too, so that the checksums are lost. */
+    boolean indexesRot(ModelNode node) {
+        if (nodesWithRottenIndexes.add(node.name())) {
+            return false;
+        }
         nodesWithoutChecksums.add(node.name());
+        return true;
     }
 
     void bitmapIsLost(ModelNode node) {

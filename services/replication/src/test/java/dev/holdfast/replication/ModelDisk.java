@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.manifest.Blocks;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -106,5 +107,14 @@ final class ModelDisk {
         // It equals itself shifted by one number only if all its numbers are the same.
         int rest = Blocks.BLOCK - Long.BYTES;
         return block.slice(0, rest).equals(block.slice(Long.BYTES, rest)) ? block.getLong(0) : GARBAGE;
+    }
+
+    /** Damages the indexes beside that file of a store. */
+    static void rotIndexes(Path data, boolean withSpares, long tag) throws IOException {
+        for (Path file : FileTree.children(data.getParent())) {
+            if (!file.equals(data) && (withSpares || !file.toString().endsWith(".spare"))) {
+                rot(file, 0, tag);
+            }
+        }
     }
 }

@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -124,7 +123,6 @@ final class StorageStory {
 
     private final ModelCluster cluster;
     private final DiskJudge judge;
-    private final Set<String> nodesWithRottenIndexes = new HashSet<>();
     private final List<String> lines;
     private final Set<String> failingDevices = new TreeSet<>();
     private final Random decay = new Random(0);
@@ -311,15 +309,7 @@ final class StorageStory {
     /** The first time on a node it spares the second copies, and then excuses nothing. */
     private void rotIndexes(ModelNode node) throws IOException {
         if (Files.exists(node.storeFile())) {
-            boolean hitsSpares = !nodesWithRottenIndexes.add(node.name());
-            for (Path file : FileTree.children(node.storeFile().getParent())) {
-                if (!file.equals(node.storeFile()) && (hitsSpares || !file.toString().endsWith(".spare"))) {
-                    ModelDisk.rot(file, 0, judge.rot());
-                }
-            }
-            if (hitsSpares) {
-                judge.checksumsAreLost(node);
-            }
+            ModelDisk.rotIndexes(node.storeFile(), judge.indexesRot(node), judge.rot());
         }
     }
 

@@ -40,7 +40,7 @@ public sealed interface GuardStep {
     record Expired(String node, Incarnation incarnation, long at, boolean hasDevice, String why) implements GuardStep {}
 
     /**
-     * Which runs on a node answer a client, by epoch. It is told once a second.
+     * Which runs on a node answer a client, by epoch. It is told once a second, and when one stops answering.
      *
      * @param hung those that live, and answer nobody
      * @param unprobed those of them that the voters may never have reached

@@ -56,7 +56,8 @@ final class ServiceHistory {
 
     /** Whether the run has answered all the time since then. */
     boolean hasAnsweredSince(Runner runner, long time) {
-        return answeredAt.getOrDefault(runner.epoch(), -1L) == now && answersSince.getOrDefault(runner.epoch(), now) <= time;
+        GuardStep.Answering last = newest.get(runner.node());
+        return last != null && last.epochs().contains(runner.epoch()) && answersSince.getOrDefault(runner.epoch(), now) <= time;
     }
 
     /** For how long it has not answered. */

@@ -39,6 +39,7 @@ final class Clients {
     void loseCarrier(long nanos) {
         world.note(() -> machine + ": its guests have no carrier");
         noCarrierUntil = Math.max(noCarrierUntil, world.now() + nanos);
+        tellJudges();
     }
 
     boolean hasCarrier() {
@@ -56,6 +57,7 @@ final class Clients {
             if (probing < Majority.WITNESSES || world.now() - answersSince < PROBED_AFTER) {
                 unprobed.add(epoch);
             }
+            tellJudges();
         }
     }
 
@@ -83,20 +85,26 @@ final class Clients {
                 && machine.guard.guests().runs(guest, epoch);
     }
 
-    /** Once a second: the judges learn the truth, and the node's own probes find the guests that hang. */
+    /** Once a second: the node's own probes find the guests that hang. */
     void check() {
-        Map<String, Long> living = living();
-        Set<Long> answering = new HashSet<>();
-        living.forEach((guest, epoch) -> {
-            if (answers(guest, epoch)) {
-                answering.add(epoch);
-            }
-            Life life = machine.life;
+        Life life = machine.life;
+        living().forEach((guest, epoch) -> {
             if (life != null && life.isAtWork() && world.now() - hungSince.getOrDefault(epoch, world.now()) > NOTICED_AFTER) {
                 life.run(() -> life.orders.work(guest).health(false));
             }
         });
         answersSince = hasCarrier() ? answersSince : world.now();
+        tellJudges();
+    }
+
+    /** To be called whenever a run may have stopped answering. */
+    void tellJudges() {
+        Set<Long> answering = new HashSet<>();
+        living().forEach((guest, epoch) -> {
+            if (answers(guest, epoch)) {
+                answering.add(epoch);
+            }
+        });
         world.invariants.guard(
                 new GuardStep.Answering(machine.name, answering, Set.copyOf(hungSince.keySet()), Set.copyOf(unprobed), world.now()));
     }

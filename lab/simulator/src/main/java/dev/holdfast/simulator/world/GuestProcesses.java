@@ -254,6 +254,7 @@ public final class GuestProcesses {
             world.ended(entry.process, machine);
             entry.process = null;
             entry.hasEnded = true;
+            machine.clients.tellJudges();
         }
     }
 

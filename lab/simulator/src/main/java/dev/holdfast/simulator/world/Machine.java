@@ -136,6 +136,7 @@ public final class Machine {
     void hangDisk(long nanos) {
         world.note(() -> name + ": its disk hangs");
         diskHangsUntil = world.now() + nanos;
+        clients.tellJudges();
         tellHealth(false);
         world.in(nanos, () -> tellHealth(true));
     }
