@@ -9,8 +9,11 @@ import dev.holdfast.guard.client.AgentGuard;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.PeerList;
 import dev.holdfast.guard.protocol.Reply;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,23 +21,40 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tells the guard what the log says of the other nodes: who they are, how their guards are reached, and who gets no more promises. A
  * thread of its own does it, because the lookup of an address reads a file.
+ *
+ * <p>A guard is no longer heard once its host is revoked, replaced or removed. A revoked node stays in the list of peers. So the guard
+ * keeps what it has promised, remembers the last ask, and needs as many promises as before.
  */
 public final class GuardPeers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GuardPeers.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
 
-    /** Where the guards are. */
+    /** How the encoding of each X25519 key begins, in base64. */
+    private static final String KEY_HEADER = "MCowBQYDK2VuAyEA";
+
+    /** Takes the place of a key, because a guard cannot drop one. Its 32 bytes are a sentence, so nobody has the private half. */
+    private static final GuardContact NOBODY = new GuardContact(
+            KEY_HEADER
+                    + Base64.getEncoder()
+                            .encodeToString("No guard can sign with this key.".getBytes(StandardCharsets.US_ASCII)),
+            List.of());
+
+    /** Where the guards are, and which of their hosts are revoked. */
     public interface Places {
         int port();
 
         /** The IPv4 address at which this node reaches that one, or listens itself; empty if it is not known. */
         Optional<String> addressOf(String node);
+
+        /** Whether the access list refuses the host that has this key in the settings. */
+        boolean isRevoked(String node, String nodeKey);
     }
 
     private final String node;
@@ -67,9 +87,17 @@ public final class GuardPeers implements AutoCloseable {
     }
 
     public void take(ClusterSettings next) {
+        ClusterSettings before = settings;
+        for (String other : before.nodes()) {
+            String key = before.nodeKeys().get(other);
+            if (!next.nodes().contains(other)
+                    || key != null && !key.equals(next.nodeKeys().get(other))) {
+                // The next host of that name has another guard, and may count its incarnations anew.
+                contacts.put(other, NOBODY);
+                newest.remove(other);
+            }
+        }
         settings = next;
-        // A node that joins under the name of a removed one counts its incarnations anew.
-        newest.keySet().retainAll(next.nodes());
         ticks.early();
     }
 
@@ -101,8 +129,13 @@ public final class GuardPeers implements AutoCloseable {
     }
 
     private void tell() {
-        PeerList peers = peers();
-        boolean wouldDropPaths = isResumed && told == null && host.get() == null && refused.isEmpty();
+        ClusterSettings cluster = settings;
+        Set<String> revoked = revoked(cluster);
+        PeerList peers = peers(cluster, revoked);
+        boolean wouldDropPaths = isResumed
+                && told == null
+                && host.get() == null
+                && peers.refused().isEmpty();
         if (peers.address().isEmpty() || wouldDropPaths) {
             return;
         }
@@ -110,7 +143,9 @@ public final class GuardPeers implements AutoCloseable {
             told = peers;
             toldContacts.clear();
         }
-        contacts.forEach((other, contact) -> {
+        Map<String, GuardContact> trusted = new HashMap<>(contacts);
+        revoked.forEach(other -> trusted.put(other, NOBODY));
+        trusted.forEach((other, contact) -> {
             if (!contact.equals(toldContacts.get(other)) && isTaken(guard.knowPeer(other, contact))) {
                 toldContacts.put(other, contact);
             }
@@ -124,13 +159,21 @@ public final class GuardPeers implements AutoCloseable {
         return answer.isGiven();
     }
 
-    private PeerList peers() {
-        ClusterSettings cluster = settings;
+    private Set<String> revoked(ClusterSettings cluster) {
+        return cluster.nodeKeys().entrySet().stream()
+                .filter(key -> !key.getKey().equals(node) && places.isRevoked(key.getKey(), key.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private PeerList peers(ClusterSettings cluster, Set<String> revoked) {
+        Set<String> withoutPromises = new HashSet<>(refused);
+        withoutPromises.addAll(revoked);
         Map<String, String> addresses = new HashMap<>();
         cluster.nodes().forEach(each -> addresses.put(each, addressOf(each)));
         String own = Objects.requireNonNullElse(addresses.remove(node), "");
         return new PeerList(
-                cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), refused);
+                cluster.clusterId(), places.port(), own, networks(own), addresses, cluster.voters(), withoutPromises);
     }
 
     /** A lookup reads a file and may fail for a moment. That must not take a path from the guard. */

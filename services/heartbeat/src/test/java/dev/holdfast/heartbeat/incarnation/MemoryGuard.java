@@ -41,6 +41,9 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
     volatile Consumer<String> onCall = name -> {};
 
     final BlockingQueue<String> keys = new LinkedBlockingQueue<>();
+    /** The newest of those keys, by node. */
+    final Map<String, String> keyByNode = new ConcurrentHashMap<>();
+
     volatile GuardListener listener;
     volatile PresentIncarnation present;
     volatile Map<String, Long> running = Map.of();
@@ -140,6 +143,7 @@ final class MemoryGuard implements AgentGuard, AgentGuard.Connector {
 
     @Override
     public Answer<Reply.Done> knowPeer(String node, GuardContact contact) {
+        keyByNode.put(node, contact.key());
         keys.add(contact.key());
         return new Answer.Given<>(new Reply.Done());
     }

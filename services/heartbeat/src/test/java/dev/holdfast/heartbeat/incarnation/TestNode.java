@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Node a, with a log and a guard in memory. Its clocks stand still until a test moves them. */
 final class TestNode {
@@ -47,7 +48,7 @@ final class TestNode {
                 WitnessClock.startingAt(now, () -> now),
                 now,
                 settings -> {},
-                new LoopbackGuards(),
+                new LoopbackGuards(Set.of()),
                 () -> null,
                 () -> null,
                 Optional::empty,
@@ -56,7 +57,13 @@ final class TestNode {
                 report -> report);
     }
 
-    private record LoopbackGuards() implements GuardPeers.Places {
+    /** @param revoked the node keys of revoked hosts */
+    record LoopbackGuards(Set<String> revoked) implements GuardPeers.Places {
+        @Override
+        public boolean isRevoked(String node, String nodeKey) {
+            return revoked.contains(nodeKey);
+        }
+
         @Override
         public int port() {
             return 19088;
@@ -95,11 +102,12 @@ final class TestNode {
 
     /** The same with the key of its guard. */
     void putHeartbeat(String node, Incarnation incarnation, String key) {
-        GuardReport report = new GuardReport(Map.of(), true, Map.of(), new GuardContact(key, List.of()));
-        log.put(
-                TopicCatalogue.NODE_HEARTBEATS,
-                node,
-                heartbeat(node, incarnation).with(report));
+        log.put(TopicCatalogue.NODE_HEARTBEATS, node, heartbeat(node, incarnation, key));
+    }
+
+    static Heartbeat heartbeat(String node, Incarnation incarnation, String key) {
+        return heartbeat(node, incarnation)
+                .with(new GuardReport(Map.of(), true, Map.of(), new GuardContact(key, List.of())));
     }
 
     private static Heartbeat heartbeat(String node, Incarnation incarnation) {

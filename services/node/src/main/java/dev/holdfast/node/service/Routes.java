@@ -81,6 +81,11 @@ final class Routes implements GuardPeers.Places {
         return Optional.ofNullable(looked.getAddress()).map(InetAddress::getHostAddress);
     }
 
+    @Override
+    public boolean isRevoked(String node, String nodeKey) {
+        return tls.filter(peers -> peers.list().shutsOut(node, nodeKey)).isPresent();
+    }
+
     InetSocketAddress listen() {
         return listenOf(config.node());
     }
