@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param stays guests that should leave their node and cannot; they run on
  * @param restarts machines that would shut down and boot, although nobody has asked for that
  * @param unprotected guests that the loss of their node would then end, or set far back
- * @param votes what is left of the voters, as a sentence; empty if one more may fail without harm, or the act takes no vote
+ * @param votes what is left of the voters, as a sentence; empty if one more may fail without harm, or the act risks no vote
  * @param isRefused whether a guest would end in a way that the act does not mean
  * @param isRefusedByCluster whether the decision maker refuses the request by its own rules
  */

@@ -5,6 +5,7 @@ import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.node.ShutdownPolicy;
+import dev.holdfast.core.promise.GuardLease;
 import dev.holdfast.core.readiness.FailoverForecast;
 import dev.holdfast.core.readiness.FailoverForecast.Gap;
 import dev.holdfast.core.readiness.NodeChecks;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,7 +76,7 @@ public final class Costs {
                 isRefusedByCluster ? List.of() : restarts(),
                 items(unprotected),
                 losesQuorum,
-                takesVote ? sentence(votes) : "",
+                takesVote ? sentence(votes) : reminder(votes),
                 !plan.meant().containsAll(endings),
                 isRefusedByCluster);
     }
@@ -202,11 +204,23 @@ public final class Costs {
             return without + ", and the quorum is lost.";
         }
         String quorum = votes.spare() == 0 ? " The quorum is lost if one more fails." : "";
-        String promises = PromiseFindings.margin(votes.voters(), votes.left())
-                .filter(_ -> PromiseFindings.areExchanged(before))
-                .map(margin -> " Then, " + margin + ".")
+        String promises = margin(votes)
+                .map(margin -> " " + Character.toUpperCase(margin.charAt(0)) + margin.substring(1) + ".")
                 .orElse("");
-        return quorum.isEmpty() && promises.isEmpty() ? "" : without + "." + quorum + promises;
+        return quorum.isEmpty() && promises.isEmpty() ? "" : without + "." + promises + quorum;
+    }
+
+    /** A node in maintenance still votes and promises, but is often switched off next. */
+    private String reminder(Votes votes) {
+        boolean isNeededForPromises = plan.effect() == Effect.CLOSE
+                && plan.nodes().stream().anyMatch(this::mayVote)
+                && margin(votes).isPresent()
+                && votes.left() <= GuardLease.promisesNeeded(votes.voters() - 1);
+        return isNeededForPromises ? "Keep " + String.join(", ", plan.nodes()) + " running. " + sentence(votes) : "";
+    }
+
+    private Optional<String> margin(Votes votes) {
+        return PromiseFindings.margin(votes.voters(), votes.left()).filter(_ -> PromiseFindings.areExchanged(before));
     }
 
     private static String noNode(Gap gap) {

@@ -90,6 +90,11 @@ final class Situation {
         return facts(withMemory(run.state(), Map.of()));
     }
 
+    /** With the reports of the guards, and without added hardware. */
+    CostFacts asSimulated() {
+        return facts(run.state());
+    }
+
     CostFacts facts(ClusterState state) {
         return new CostFacts(state, LastBeats.of(List.copyOf(beats.values())), Set.of(), Set.of());
     }
