@@ -39,7 +39,8 @@ public record HostNetworks(List<String> networks) {
     /**
      * Those that may still work when the network of the node's own address does not. Nodes on loopback have none.
      *
-     * <p>The VLANs of one card have its hardware address. So the first network of each card comes before the second of any.
+     * <p>The VLANs of one card have its hardware address. So the first network of each card comes before the second of any. A bridge
+     * may have an address of its own, and then looks like a card. So direct cables, known by their prefix, come first among equals.
      */
     public static HostNetworks beside(String own, List<HostInterface> cards) {
         Map<String, String> cardByNetwork = new TreeMap<>();
@@ -52,7 +53,8 @@ public record HostNetworks(List<String> networks) {
         Map<String, Integer> rank = new HashMap<>();
         cardByNetwork.forEach((network, card) -> rank.put(network, networksOfCard.merge(card, 1, Integer::sum)));
         return new HostNetworks(cardByNetwork.keySet().stream()
-                .sorted(Comparator.comparing(rank::get))
+                .sorted(Comparator.<String, Integer>comparing(rank::get)
+                        .thenComparing(network -> !isOfTwoHosts(network)))
                 .toList());
     }
 
@@ -63,6 +65,10 @@ public record HostNetworks(List<String> networks) {
                 .filter(network -> range.contains(addressIn(network)))
                 .sorted()
                 .toList());
+    }
+
+    private static boolean isOfTwoHosts(String network) {
+        return network.endsWith("/30") || network.endsWith("/31");
     }
 
     private static boolean isWire(HostInterface card) {

@@ -41,6 +41,19 @@ class HostNetworksTest {
     }
 
     @Test
+    void directCablesComeBeforeBridgesThatHideTheAddressOfTheirTrunk() {
+        List<HostInterface> cards = List.of(
+                card("eth0", MAC, OWN + "/24"),
+                card("br10", "06:00:00:00:00:10", "10.10.0.11/24"),
+                card("br20", "06:00:00:00:00:20", "10.20.0.11/24"),
+                card("br30", "06:00:00:00:00:30", "10.30.0.11/24"),
+                card("eth1", "02:00:00:00:01:0b", "10.99.1.1/30"),
+                card("eth2", "02:00:00:00:02:0b", "10.99.2.0/31"));
+
+        assertThat(HostNetworks.beside(OWN, cards).addresses()).startsWith("10.99.1.1", "10.99.2.0", "10.10.0.11");
+    }
+
+    @Test
     void eachPeerIsReachedAtTheEndOfItsOwnCable() {
         HostNetworks a = new HostNetworks(List.of("10.99.1.1/30", "10.99.2.1/30"));
 
