@@ -137,9 +137,7 @@ final class LogChecks {
         for (String name : state.settings().nodes()) {
             NodeState node = state.node(name);
             if (node.isLive() && PromiseFindings.areExchanged(state)) {
-                checks.add(judged(Area.PROMISES, "promises", name,
-                        node.guard() != null && node.guard().covered() ? "its guests would outlive the log" : "too few voters promise yet",
-                        "enough voters promise"));
+                checks.add(judged(Area.PROMISES, "promises", name, promisesTo(node), "enough voters promise"));
             }
         }
         if (!health.findings(Area.PATHS, Check.CLUSTER).isEmpty()) {
@@ -147,6 +145,20 @@ final class LogChecks {
         }
         Notice.ofPromises(state).ifPresent(notice -> checks.add(Check.note(notice.name(), Check.CLUSTER, notice.says(), notice.advice())));
         return checks;
+    }
+
+    private String promisesTo(NodeState node) {
+        if (node.guard() == null || !node.guard().covered()) {
+            return "too few voters promise yet";
+        }
+        List<String> unreached = node.guard().paths().entrySet().stream()
+                .filter(paths -> paths.getValue().working() == 0 && state.node(paths.getKey()).isLive())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return unreached.isEmpty()
+                ? "its guests would outlive the log"
+                : "enough voters promise, but its guard does not reach " + String.join(", ", unreached);
     }
 
     /** A lease has to outlive a failover of Kafka, unless promises keep it: by what is known of that, and by what was seen here. */

@@ -10,8 +10,11 @@ import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.PeerPaths;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.Frozen;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.LogTimer;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.spec.GuestSpecFile;
@@ -138,6 +141,27 @@ class LogChecksTest {
         return new NodeState(
                 name, node.incarnation(), node.bootId(), node.liveness(), false, false, null, null, -1, -1, 0, Duration.ZERO,
                 Duration.ZERO, null, 0, Map.of(), null, host, Map.of(), null, null, null, null, null, null);
+    }
+
+    @Test
+    void doctorNamesTheVoterThatAGuardDoesNotReachAlthoughAThirdOnePromises() {
+        PeerPaths one = new PeerPaths(1, List.of());
+        ClusterState state = state(null, Timing.DEFAULT, Map.of(
+                "a", covered("a", Map.of("b", new PeerPaths(0, List.of()), "c", one)),
+                "b", covered("b", Map.of()),
+                "c", covered("c", Map.of("a", one, "b", one))));
+
+        List<Check> checks = new LogChecks(state, new BeatHistory(List.of(), 0), Map.of(), Duration.ZERO, Map.of()).all();
+
+        assertThat(check(checks, "promises", "a").measured()).isEqualTo("enough voters promise, but its guard does not reach b");
+        assertThat(check(checks, "promises", "c").measured()).isEqualTo("its guests would outlive the log");
+    }
+
+    private static NodeState covered(String name, Map<String, PeerPaths> paths) {
+        return new NodeState(
+                name, new Incarnation(1, 1), "boot", Liveness.LIVE, false, false, null, null, 1, 1, 0, Duration.ZERO,
+                Duration.ZERO, "process", 1, Map.of(), null, null, Map.of(), null, null, null, null, null, null)
+                .withGuard(new GuardReport(Map.of(), true, paths, null));
     }
 
     @Test
