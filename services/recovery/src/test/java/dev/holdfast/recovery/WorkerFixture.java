@@ -15,20 +15,25 @@ import dev.holdfast.core.message.GuestReport.GuestHealth;
 import dev.holdfast.core.message.GuestReport.GuestStarted;
 import dev.holdfast.core.message.GuestReport.StartFailed;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.protocol.Exit;
 import dev.holdfast.recovery.facts.NodeFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +59,13 @@ abstract class WorkerFixture {
     /** Tasks that wait for the end of a pause. */
     final List<Runnable> paused = new ArrayList<>();
 
-    private ServerSocket service;
+    /** Every report, also those of the probe and of the volume's watch. */
+    final BlockingQueue<GuestReport> allReports = new LinkedBlockingQueue<>();
+
+    /** The guest as the log shows it. */
+    volatile Optional<GuestState> known = Optional.empty();
+
+    ServerSocket service;
     RunningGuests running;
     private ExecutorService thread;
     GuestWorker worker;
@@ -63,6 +74,7 @@ abstract class WorkerFixture {
     @BeforeEach
     void begin() throws IOException {
         service = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        Files.createDirectory(folder.resolve("live"));
         newWorker(Map.of());
     }
 
@@ -77,13 +89,13 @@ abstract class WorkerFixture {
                 "a",
                 NOW,
                 folder,
-                new PromotedVolumes(EPOCH, null),
+                new PromotedVolumes(EPOCH, null, folder.resolve("live")),
                 folder,
                 "machine",
                 folder.resolve("logs"),
                 start -> new Placeholders(
                         "db", "/", "127.0.0.1", service.getLocalPort(), "a", start.epoch(), "java", "lib", null),
-                guest -> Optional.empty(),
+                guest -> known,
                 List::of,
                 () -> armed);
         running = new RunningGuests(alive, all -> {});
@@ -108,6 +120,7 @@ abstract class WorkerFixture {
         } else if (health.answering()) {
             answers.complete(health);
         }
+        allReports.add(report);
     }
 
     /** A new process of the service knows only the floor files and the guard's table. */
@@ -141,7 +154,17 @@ abstract class WorkerFixture {
     }
 
     void awaitWorker() {
-        CompletableFuture.runAsync(() -> {}, thread).join();
+        inWorker(() -> {});
+    }
+
+    void inWorker(Runnable task) {
+        CompletableFuture.runAsync(task, thread).join();
+    }
+
+    <T extends GuestReport> T next(Class<T> type) throws InterruptedException {
+        GuestReport report = allReports.poll(20, TimeUnit.SECONDS);
+        assertThat(report).isInstanceOf(type);
+        return type.cast(report);
     }
 
     long floor() {
