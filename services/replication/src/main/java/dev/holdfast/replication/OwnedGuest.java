@@ -1,19 +1,10 @@
 package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
-import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.volume.Snapshot;
-import dev.holdfast.host.file.FolderInUse;
-import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.OwnedProcess.State;
 import dev.holdfast.replication.mirror.RunSnapshots;
-import dev.holdfast.storage.volume.CheckedPause;
-import dev.holdfast.storage.volume.Failure;
-import dev.holdfast.storage.volume.Pause;
-import dev.holdfast.storage.volume.RunningDisks;
-import dev.holdfast.storage.volume.SnapshotOutcome;
-import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,70 +19,58 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates one run of a guest that this node owns: snapshots by the plan while the guest runs under that epoch, and
- * whenever a person asks for one, each offered to every target. One snapshot at a time: nothing is taken while another
- * is.
+ * Replicates one run of a guest that this node owns. Its thread takes one snapshot at a time, by the plan or on request, and offers
+ * each to every target. {@link SnapshotSchedule} holds its state, and {@link SnapshotTaker} works on the volume.
  */
+@NullMarked
 final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedGuest.class);
-    private static final Duration LOOK = Duration.ofMillis(200);
-    /** A machine that brings its memory writes soon after its start, and its disks must be tracked by then. */
-    private static final Duration QUICK_LOOK = Duration.ofMillis(20);
-    private static final int QUICK_LOOKS = 500;
+    private static final Duration POLL = Duration.ofMillis(200);
+    /** A VM that brings its memory writes soon after its start, and its disks must be tracked by then. */
+    private static final Duration QUICK_POLL = Duration.ofMillis(20);
 
-    /** Longer than a storage takes for a snapshot that nobody waits for. */
-    private static final Duration WITHOUT_PAUSE = Duration.ofHours(1);
+    private static final int QUICK_POLLS = 500;
 
-    /** Each is answered with a snapshot of its own; who asks faster than they can be taken is told so. */
-    private static final int MOST_ASKED = 8;
+    /** Each command gets a snapshot of its own. Further commands are refused while so many wait. */
+    private static final int MOST_COMMANDS = 8;
 
-    /** However long nothing is to be done, that the run is over is noticed by then. */
+    /** The end of the run is noticed within this time, also if no snapshot is due. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
-    /**
-     * What is next.
-     *
-     * @param takes whether a snapshot is to be taken; otherwise it was only time to look whether the guest still runs
-     * @param command id of the command that asks for it; null if it is due
-     */
-    private record Turn(boolean takes, String command) {
+    private static final String NOT_RUNNING = "it does not run here any more";
 
-        private static final Turn DUE = new Turn(true, null);
-        private static final Turn LOOK = new Turn(false, null);
-    }
+    /** @param command id of the command that asks for the snapshot; null if the plan or the mirror does */
+    private record Job(@Nullable String command) {}
 
-    private record Request(String node, boolean isLast, CompletableFuture<Snapshot> taken) {}
+    private record MirrorRequest(String node, boolean isLast, CompletableFuture<Snapshot> taken) {}
 
     private final StartGuest start;
     private final Owner owner;
     private final OwnedProcess process;
-    private final VolumeDriver driver;
     private final Supplier<Duration> clock;
     private final Consumer<ReplicaReport> reports;
     private final Function<String, TargetFeed> feeds;
     private final Runnable retention;
-    private final FolderInUse folder;
+    private final SnapshotTaker taker;
+    private final SnapshotSchedule schedule;
     private final Map<String, TargetFeed> targets = new LinkedHashMap<>();
-    private final Deque<String> asked = new ArrayDeque<>();
-    /** Those of the mirror that wait for the next snapshot, and those that the one under way answers. */
-    private final List<Request> requests = new ArrayList<>();
-    private final List<Request> served = new ArrayList<>();
-    private volatile Listener listener = _ -> { };
-    /** Offers the newest snapshot, if there was no target for it: a node that has just started knows none yet. Otherwise null. */
-    private Consumer<TargetFeed> openOffer;
-    private boolean suspended;
-    private SnapshotPlan plan;
-    private boolean held;
-    private boolean resumed;
-    /** The run is over; what was taken of it is still sent. */
-    private boolean ended;
-    private boolean closed;
+    private final Deque<String> commands = new ArrayDeque<>();
+    /** The requests that wait for the next snapshot. */
+    private final List<MirrorRequest> requests = new ArrayList<>();
+    /** The requests that the snapshot under way answers. */
+    private final List<MirrorRequest> served = new ArrayList<>();
+
     private final Thread thread;
+    private volatile Listener listener = _ -> {};
+    /** Offers the newest snapshot, if there was no target for it. A node that has just started knows no targets yet. */
+    private @Nullable Consumer<TargetFeed> openOffer;
 
     /**
      * For no target yet; see {@link #replicateTo}.
@@ -112,27 +91,21 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         this.start = start;
         this.owner = owner;
         this.process = process;
-        this.driver = driver;
         this.clock = clock;
         this.reports = reports;
         this.feeds = feeds;
         this.retention = retention;
-        this.folder = new FolderInUse(driver.livePath(volume()));
-        this.suspended = start.incoming() != null;
-        this.thread = Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
+        this.taker = new SnapshotTaker(start, owner, process, driver, clock, reports);
+        this.schedule = new SnapshotSchedule(start.incoming() != null);
+        this.thread =
+                Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
 
     private void run() {
         try {
             if (awaitRunning()) {
-                // A restore, a rollback or a promotion may just have set the volume before it aside.
-                new FoundBranches(owner, driver, reports).tellAll(volume());
-                // As long as it is not known to have ended: a guard that is silent once must not end its copies for ever.
-                for (Turn turn = awaitTurn(); turn != null && process.state() != State.DO_NOT_RUN; turn = awaitTurn()) {
-                    if (turn.takes()) {
-                        takeOne(turn.command());
-                    }
-                }
+                taker.reportBranches();
+                takeSnapshots();
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
@@ -142,175 +115,123 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         }
     }
 
-    private synchronized void end() {
-        ended = true;
-        List.copyOf(asked).forEach(command -> dropped(Duration.ZERO, "it does not run here any more", command));
-    }
-
-    private String volume() {
-        return start.spec().storageName();
-    }
-
-    private ReplicationPolicy policy() {
-        return start.spec().replication();
-    }
-
     private boolean awaitRunning() throws InterruptedException {
-        long looks = 0;
-        while (!closedWithin(start.spec().machine() == null || ++looks > QUICK_LOOKS ? LOOK : QUICK_LOOK)) {
-            if (!isSuspended() && process.state() == State.RUN) {
-                // The first look tells which folder and disks are its own.
-                damage();
-                trackDisks();
-                process.takeUp();
-                beginPlan();
+        long polls = 0;
+        while (!isClosedWithin(start.spec().machine() == null || ++polls > QUICK_POLLS ? POLL : QUICK_POLL)) {
+            if (state() instanceof SnapshotSchedule.Starting && process.state() == State.RUN) {
+                taker.prepare();
+                begin();
                 return true;
             }
         }
         return false;
     }
 
-    private void trackDisks() {
-        try {
-            if (process.disks() != null) {
-                driver.machineStarted(volume(), process.disks());
+    private void takeSnapshots() throws InterruptedException {
+        while (true) {
+            Optional<Job> job = awaitJob();
+            // Only a known end counts: a guard that is silent once must not end the replication.
+            if (isClosed() || process.state() == State.DO_NOT_RUN) {
+                return;
             }
-        } catch (IOException | RuntimeException failed) {
-            LOG.info("the first snapshot of {} reads its disks whole: {}", start.guest(), Failure.describe(failed));
+            job.ifPresent(this::carryOut);
         }
     }
 
-    private synchronized boolean closedWithin(Duration atMost) throws InterruptedException {
-        if (!closed) {
-            wait(atMost.toMillis());
-        }
-        return closed;
+    private synchronized SnapshotSchedule.State state() {
+        return schedule.state();
     }
 
-    private synchronized void beginPlan() {
-        plan = new SnapshotPlan(start.guest(), policy().interval(), clock.get());
+    private synchronized boolean isClosed() {
+        return schedule.isClosed();
     }
 
-    /**
-     * Waits until a snapshot is wanted, or for a while. Waiting, not sleeping: an interrupt could close a file in the
-     * middle of a snapshot.
-     *
-     * @return null once this is closed
-     */
-    private synchronized Turn awaitTurn() throws InterruptedException {
-        Turn turn = turn();
-        if (turn == Turn.LOOK && !closed) {
-            long rest = held || suspended ? LONGEST_WAIT.toMillis() : plan.due().minus(clock.get()).toMillis() + 1;
-            wait(Math.clamp(Math.max(rest, process.rest().toMillis() + 1), 1, LONGEST_WAIT.toMillis()));
-            turn = turn();
+    private synchronized boolean isClosedWithin(Duration timeout) throws InterruptedException {
+        if (!schedule.isClosed()) {
+            wait(timeout.toMillis());
         }
-        return closed ? null : turn;
+        return schedule.isClosed();
     }
 
-    private Turn turn() {
-        if (suspended) {
-            return Turn.LOOK;
+    private synchronized void begin() {
+        schedule.begin(
+                new SnapshotPlan(start.guest(), start.spec().replication().interval(), clock.get()));
+    }
+
+    private synchronized void end() {
+        schedule.end();
+        List.copyOf(commands).forEach(command -> dropped(Duration.ZERO, NOT_RUNNING, command));
+    }
+
+    /** Waits for a job, or for a while. It is woken and never interrupted: an interrupt could close a file during a snapshot. */
+    private synchronized Optional<Job> awaitJob() throws InterruptedException {
+        Optional<Job> job = nextJob();
+        if (job.isPresent() || schedule.isClosed()) {
+            return job;
         }
-        if (!asked.isEmpty()) {
-            return new Turn(true, asked.peek());
+        long untilDueMillis = schedule.due()
+                .filter(_ -> schedule.state() instanceof SnapshotSchedule.Active)
+                .map(due -> due.minus(clock.get()).toMillis() + 1)
+                .orElse(LONGEST_WAIT.toMillis());
+        wait(Math.clamp(Math.max(untilDueMillis, process.rest().toMillis() + 1), 1, LONGEST_WAIT.toMillis()));
+        return nextJob();
+    }
+
+    /** Commands come first, then the mirror's requests, and then the plan. */
+    private Optional<Job> nextJob() {
+        if (!(schedule.state() instanceof SnapshotSchedule.Active)) {
+            return Optional.empty();
+        }
+        if (!commands.isEmpty()) {
+            return Optional.of(new Job(commands.peek()));
         }
         if (!requests.isEmpty()) {
             served.addAll(requests);
             requests.clear();
-            suspended = served.stream().anyMatch(Request::isLast);
-            return Turn.DUE;
+            if (served.stream().anyMatch(MirrorRequest::isLast)) {
+                schedule.suspend();
+            }
+            return Optional.of(new Job(null));
         }
-        Duration now = clock.get();
-        if (held || !resumed && (plan.due().compareTo(now) > 0 || process.rest().isPositive())) {
-            return Turn.LOOK;
-        }
-        resumed = false;
-        plan.take(now);
-        return Turn.DUE;
+        return schedule.poll(clock.get(), process.rest()) ? Optional.of(new Job(null)) : Optional.empty();
     }
 
-    /** Takes one snapshot and offers it to the targets. */
-    private void takeOne(String command) {
-        if (isDroppedForDamage(Duration.ZERO, command)) {
-            return;
-        }
-        boolean paused = !driver.isAtomic();
-        Pause pause = paused ? process.pause() : process.withoutPause();
-        SnapshotOutcome outcome;
-        try {
-            long sequence = driver.nextSequence(volume(), start.epoch());
-            listener.before(sequence);
-            outcome = driver.snapshot(new SnapshotRequest(
-                    volume(), start.epoch(), sequence, owner.node(), owner.incarnation(), clock,
-                    new CheckedPause(pause, () -> damage().isEmpty()),
-                    paused ? policy().maxPause() : WITHOUT_PAUSE, paused ? process.disks() : null,
-                    LongTransfer.ofReading(start.guest(), owner, start.epoch(), sequence, reports, clock)));
-        } catch (IOException | RuntimeException unreadable) {
-            // Whatever it is, the next one may well succeed: a guest must not go uncopied for ever because of it.
-            dropped(Duration.ZERO, Failure.describe(unreadable), command);
-            return;
-        }
-        if (isDroppedForDamage(paused ? outcome.pause() : Duration.ZERO, command)) {
-            return;
-        }
-        switch (outcome) {
-            case SnapshotOutcome.Taken taken -> {
-                String hookFailure = pause instanceof HookedPause hooked ? hooked.failure() : null;
-                taken(taken.snapshot().snapshot(), paused ? taken.pause() : Duration.ZERO, command,
-                        problem(taken.leftOut(), hookFailure));
+    private void carryOut(Job job) {
+        switch (taker.take(sequence -> listener.before(sequence))) {
+            case SnapshotTaker.Taken taken -> {
+                taken(taken.snapshot(), taken.pause(), job.command(), taken.problem());
                 retention.run();
             }
-            case SnapshotOutcome.Dropped drop -> {
-                dropped(paused ? drop.pause() : Duration.ZERO, drop.detail(), command);
-                if (drop.reason() == SnapshotOutcome.Reason.NO_SPACE) {
+            case SnapshotTaker.Dropped drop -> {
+                dropped(drop.pause(), drop.reason(), job.command());
+                if (drop.lacksSpace()) {
                     retention.run();
                 }
             }
         }
     }
 
-    /** Rule R12: what is left of a damaged volume must not take the place of good copies. */
-    private boolean isDroppedForDamage(Duration pause, String command) {
-        Optional<String> damage = damage();
-        damage.ifPresent(why -> dropped(pause, why, command));
-        return damage.isPresent();
-    }
-
-    /** Why the volume may not be the one that the guest writes to. */
-    private Optional<String> damage() {
-        try {
-            RunningDisks disks = process.disks();
-            MachineFiles files = MachineFiles.of(start.spec().machine());
-            folder.requirePresent(disks == null ? files.disks() : disks.files(), files.firmware());
-            if (disks instanceof QemuDisks running) {
-                running.requireSameFiles(driver.livePath(volume()));
-            }
-            return Optional.empty();
-        } catch (IOException damaged) {
-            return Optional.of(Failure.describe(damaged));
-        }
-    }
-
-    /** What files are not in it comes first: a reader tells the two by how the sentence begins. */
-    private static String problem(String leftOut, String hookFailure) {
-        if (leftOut == null) {
-            return hookFailure;
-        }
-        return hookFailure == null ? leftOut : leftOut + "; freeze hook: " + hookFailure;
-    }
-
-    private synchronized void taken(Snapshot snapshot, Duration pause, String command, String problem) {
+    private synchronized void taken(
+            Snapshot snapshot, Duration pause, @Nullable String command, @Nullable String problem) {
         reports.accept(new ReplicaReport.SnapshotTaken(
-                start.guest(), owner.node(), owner.incarnation(), snapshot, pause.toMillis(), false,
-                plan.missed(), next(), problem, command));
-        asked.remove(command);
-        // A pause that was asked for meanwhile holds for what was taken by the plan.
-        if (!held || command != null) {
+                start.guest(),
+                owner.node(),
+                owner.incarnation(),
+                snapshot,
+                pause.toMillis(),
+                false,
+                schedule.missed(),
+                schedule.due().orElse(null),
+                problem,
+                command));
+        commands.remove(command);
+        // A hold that began during a snapshot of the plan also holds its transfer.
+        if (!schedule.isHeld() || command != null) {
             Consumer<TargetFeed> offer = target -> target.offer(snapshot, command != null);
             targets.values().forEach(offer);
             openOffer = targets.isEmpty() ? offer : null;
         }
-        for (Request request : served) {
+        for (MirrorRequest request : served) {
             Optional.ofNullable(targets.get(request.node())).ifPresent(target -> target.offer(snapshot, true));
             if (problem != null && problem.startsWith(ReplicaReport.SnapshotTaken.NOT_COPIED)) {
                 request.taken().completeExceptionally(new IOException(problem));
@@ -321,17 +242,20 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         served.clear();
     }
 
-    private Duration next() {
-        return held || ended || plan == null ? null : plan.due();
-    }
-
-    private synchronized void dropped(Duration pause, String reason, String command) {
+    private synchronized void dropped(Duration pause, String reason, @Nullable String command) {
         LOG.warn("snapshot of {} dropped: {}", start.guest(), reason);
-        asked.remove(command);
-        served.forEach(request -> request.taken().completeExceptionally(new IOException("its snapshot was dropped: " + reason)));
+        commands.remove(command);
+        served.forEach(request ->
+                request.taken().completeExceptionally(new IOException("its snapshot was dropped: " + reason)));
         served.clear();
         reports.accept(new ReplicaReport.SnapshotDropped(
-                start.guest(), owner.node(), owner.incarnation(), start.epoch(), pause.toMillis(), reason, next(),
+                start.guest(),
+                owner.node(),
+                owner.incarnation(),
+                start.epoch(),
+                pause.toMillis(),
+                reason,
+                schedule.due().orElse(null),
                 command));
     }
 
@@ -342,22 +266,17 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     @Override
     public synchronized CompletableFuture<Snapshot> take(String node, boolean isLast) {
-        requests.add(new Request(node, isLast, new CompletableFuture<>()));
+        requests.add(new MirrorRequest(node, isLast, new CompletableFuture<>()));
         notifyAll();
         return requests.getLast().taken();
     }
 
     @Override
     public synchronized void resume() {
-        requests.removeIf(Request::isLast);
-        if (suspended) {
-            suspended = false;
+        requests.removeIf(MirrorRequest::isLast);
+        if (schedule.resume()) {
             notifyAll();
         }
-    }
-
-    private synchronized boolean isSuspended() {
-        return suspended;
     }
 
     @Override
@@ -367,7 +286,9 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     @Override
     public synchronized int failures(String node) {
-        return Optional.ofNullable(targets.get(node)).map(target -> target.status().failures()).orElse(0);
+        return Optional.ofNullable(targets.get(node))
+                .map(target -> target.status().failures())
+                .orElse(0);
     }
 
     @Override
@@ -379,9 +300,9 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         return start.epoch();
     }
 
-    /** Sends what is taken from now on to these nodes and to no others. */
+    /** Sends further snapshots to these nodes only. */
     synchronized void replicateTo(List<String> nodes) {
-        if (closed) {
+        if (schedule.isClosed()) {
             return;
         }
         targets.entrySet().removeIf(target -> {
@@ -394,41 +315,42 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         for (String node : nodes) {
             if (!targets.containsKey(node)) {
                 TargetFeed feed = feeds.apply(node);
-                feed.hold(held);
+                feed.hold(schedule.isHeld());
                 targets.put(node, feed);
             }
         }
-        if (openOffer != null && !ended && !targets.isEmpty()) {
+        if (openOffer != null && !schedule.isOver() && !targets.isEmpty()) {
             targets.values().forEach(openOffer);
             openOffer = null;
         }
     }
 
-    /** Takes one more snapshot as soon as none is under way, held or not; what comes of it names that command. */
+    /** Takes one more snapshot as soon as none is under way, also during a hold. Its report names that command. */
     synchronized void replicateNow(String command) {
-        boolean over = closed || ended;
-        if (over || asked.size() >= MOST_ASKED) {
-            dropped(Duration.ZERO, over ? "it does not run here any more" : "too many snapshots were requested", command);
+        if (schedule.isOver() || commands.size() >= MOST_COMMANDS) {
+            dropped(Duration.ZERO, schedule.isOver() ? NOT_RUNNING : "too many snapshots were requested", command);
             return;
         }
-        asked.add(command);
+        commands.add(command);
         notifyAll();
     }
 
-    /** Follows the plan no more, or does so again: then with one snapshot at once. */
+    /** Holds the plan and the transfers, or releases them and takes one snapshot at once. */
     synchronized void hold(boolean hold) {
-        resumed = held && !hold;
-        if (resumed && plan != null) {
-            plan.skip(clock.get());
+        if (hold) {
+            schedule.hold();
+        } else {
+            schedule.release(clock.get());
         }
-        held = hold;
         targets.values().forEach(target -> target.hold(hold));
         notifyAll();
     }
 
-    /** How each target stands; none once the run is over. */
+    /** The status of each target; empty once the run is over. */
     synchronized List<CopyStatus> status() {
-        return closed || ended ? List.of() : targets.values().stream().map(TargetFeed::status).toList();
+        return schedule.isOver()
+                ? List.of()
+                : targets.values().stream().map(TargetFeed::status).toList();
     }
 
     /** Takes no further snapshot by itself and lets the transfers under way end. */
@@ -442,7 +364,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
 
     @Override
     public synchronized void close() {
-        closed = true;
+        schedule.close();
         targets.values().forEach(TargetFeed::close);
         notifyAll();
     }

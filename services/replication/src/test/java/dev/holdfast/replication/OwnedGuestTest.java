@@ -263,6 +263,18 @@ class OwnedGuestTest {
         assertThat(sent).isEmpty();
     }
 
+    @Test
+    void nothingIsTakenAfterTheLastSnapshotOfAMigrationUntilItResumes() throws Exception {
+        guest.take("b", true).get(1, TimeUnit.MINUTES);
+        next(SnapshotTaken.class);
+
+        guest.replicateNow("command-1");
+        assertThat(reports.poll(300, TimeUnit.MILLISECONDS)).isNull();
+
+        guest.resume();
+        assertThat(next(SnapshotTaken.class).command()).isEqualTo("command-1");
+    }
+
     private void swapVolume() throws IOException {
         Files.move(store.live(), store.live().resolveSibling("away"));
         Files.createDirectory(store.live());
