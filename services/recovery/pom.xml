@@ -17,6 +17,8 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-messaging</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-guard</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-host</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-spec</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-storage</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-qemu</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-probe</artifactId></dependency>
     <dependency>

@@ -4,7 +4,7 @@ import dev.holdfast.core.guard.Refusal;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.Request;
-import dev.holdfast.node.process.Poller;
+import dev.holdfast.host.lookup.Poller;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.holdfast.guard.protocol.Request;
 import dev.holdfast.host.disk.DeviceActivity;
 import dev.holdfast.host.disk.DiskProbe;
 import dev.holdfast.host.disk.VolumesWatch;
-import dev.holdfast.node.process.Poller;
+import dev.holdfast.host.lookup.Poller;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.pool.PoolDevices;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.holdfast.core.agent.FillRule;
 import dev.holdfast.core.node.FillingDisk;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.RoomUse;
-import dev.holdfast.node.process.Poller;
+import dev.holdfast.host.lookup.Poller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

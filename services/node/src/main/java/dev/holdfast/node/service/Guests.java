@@ -29,14 +29,14 @@ import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
-import dev.holdfast.node.host.HostPower;
-import dev.holdfast.node.host.HostService;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.recovery.action.IsoOrders;
 import dev.holdfast.recovery.action.IsoStore;
 import dev.holdfast.recovery.action.ViewerPort;
 import dev.holdfast.recovery.facts.NodeFacts;
+import dev.holdfast.recovery.host.HostPower;
+import dev.holdfast.recovery.host.HostService;
 import dev.holdfast.schemas.TopicCatalogue;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -81,7 +81,7 @@ record Guests(
         tell(guard, incarnation, alive);
         RunningGuests running = new RunningGuests(alive, all -> tell(guard, incarnation, all));
         NodeFacts node = new NodeFacts(
-                facts.node(), incarnation, facts.machine(), storage, facts.run(), facts.machineId(),
+                facts.node(), incarnation, facts.machine(), storage.volumes(), facts.run(), facts.machineId(),
                 facts.logs(),
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,

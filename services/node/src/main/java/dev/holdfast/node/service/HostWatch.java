@@ -2,10 +2,10 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.host.lookup.NodeMemory;
-import dev.holdfast.node.host.MemoryReserve;
-import dev.holdfast.node.process.Poller;
+import dev.holdfast.host.lookup.Poller;
 import dev.holdfast.qemu.command.HardwareVirtualization;
 import dev.holdfast.qemu.command.QemuProgram;
+import dev.holdfast.recovery.host.MemoryReserve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

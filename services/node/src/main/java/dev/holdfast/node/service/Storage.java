@@ -2,50 +2,22 @@ package dev.holdfast.node.service;
 
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
-import dev.holdfast.core.event.GuestEvent;
-import dev.holdfast.core.guest.GuestSpec;
-import dev.holdfast.core.guest.VolumeKind;
-import dev.holdfast.core.safety.VolumeRule;
-import dev.holdfast.core.volume.Snapshot;
-import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.encoding.SchemaIds;
-import dev.holdfast.host.file.Damage;
-import dev.holdfast.host.file.FolderCheck;
-import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.recovery.facts.GuestVolumes;
-import dev.holdfast.recovery.facts.GuestVolumes.Problem.Kind;
+import dev.holdfast.recovery.facts.StoredVolumes;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.DirectoryDriver;
-import dev.holdfast.storage.mirror.MirrorStore;
-import dev.holdfast.storage.promotion.ExpectedContent;
-import dev.holdfast.storage.promotion.NewerReplica;
-import dev.holdfast.storage.promotion.Rollback;
-import dev.holdfast.storage.staging.Replacement;
-import dev.holdfast.storage.staging.StagedVolume;
-import dev.holdfast.storage.volume.Failure;
-import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.Steps;
-import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
-import dev.holdfast.storage.zfs.LockedVolume;
-import dev.holdfast.storage.zfs.RecordSize;
 import dev.holdfast.storage.zfs.ZfsDriver;
-import dev.holdfast.storage.zfs.command.ZfsCommand;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** Where this node keeps the volumes of guests: for its replication, and for starts. */
+/** Opens the volumes of this node, once for all services in its process. */
 @Singleton
-final class Storage implements GuestVolumes {
+final class Storage {
 
     /**
      * The schema of guests that came with the first release that can read complete copies. It is in force once every node
@@ -54,24 +26,18 @@ final class Storage implements GuestVolumes {
     private static final int COMPLETE_COPIES = 2;
     /** The same for disks as images. */
     private static final int IMAGES = 5;
-    private static final Duration ZFS_ANSWERS_WITHIN = Duration.ofSeconds(60);
 
     private final VolumeDriver driver;
-    private final VolumeKind kept;
-    private final Path volumes;
-    private final Optional<String> dataset;
+    private final GuestVolumes volumes;
 
     /** @throws IOException if it cannot be opened: then this node must not beat, as it could neither run nor receive */
     Storage(NodeConfig config, NodeFolder folder, SchemaIds schemas) throws IOException {
-        volumes = folder.volumes();
-        dataset = config.cluster().datasetOf(config.node());
-        kept = dataset.isPresent()
-                ? VolumeKind.ZFS
-                : VolumeKind.DIRECTORY;
+        Optional<String> dataset = config.cluster().datasetOf(config.node());
         driver = dataset.isPresent()
                 ? ZfsDriver.open(new ZfsDriver.Config(dataset.get(), folder.volumes(), config.node()))
                 : DirectoryDriver.open(folder.volumes(), Steps.NONE, () -> copiesAreComplete(schemas))
                         .withImagesOnce(() -> isInForce(schemas, IMAGES));
+        volumes = new StoredVolumes(driver, folder.volumes(), dataset);
     }
 
     /** Whether the other nodes can read more of a copy than the first release kept. */
@@ -83,211 +49,16 @@ final class Storage implements GuestVolumes {
         return schemas.areKnown() && schemas.inForce(TopicCatalogue.GUEST_SPECS.subject()).version() >= version;
     }
 
-    @Override
-    public void expectDisks(String guest) throws IOException {
-        if (dataset.isPresent()) {
-            RecordSize.fitToDisks(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset.get() + "/" + guest + "/live");
-        }
-    }
-
-    @Override
-    public void machineStarts(String guest) throws IOException {
-        driver.machineStarts(guest);
-    }
-
-    @Override
-    public void machineStopped(String guest, String disk, Map<String, BitSet> written) throws IOException {
-        driver.machineStopped(guest, disk, written);
-    }
-
     VolumeDriver driver() {
         return driver;
     }
 
-    @Override
-    public VolumeKind kept() {
-        return kept;
+    /** The same volumes, as recovery uses them. */
+    GuestVolumes volumes() {
+        return volumes;
     }
 
-    @Override
-    public Path live(String guest) {
+    Path live(String guest) {
         return driver.livePath(guest);
-    }
-
-    @Override
-    public void replace(GuestSpec guest, VolumeReplacement order) throws IOException {
-        new Replacement(volumes, dataset, guest.storageName()).carryOut(driver, order, MachineFiles.of(guest.machine()).all());
-    }
-
-    @Override
-    public String checkRollback(GuestSpec guest, String snapshot) throws IOException {
-        List<String> kept = rollback(guest).check(snapshot, dataset.isEmpty());
-        return kept.isEmpty()
-                ? "There is room for the rollback"
-                : "There is room for the rollback. These files are not in the snapshot, and keep their present data: "
-                        + String.join(", ", kept);
-    }
-
-    private Rollback rollback(GuestSpec guest) {
-        return new Rollback(driver, guest.storageName(), MachineFiles.of(guest.machine()).all());
-    }
-
-    @Override
-    public void rollBack(GuestEvent.StartGuest start) throws IOException {
-        VolumeReplacement order = start.replacement();
-        try {
-            rollback(start.spec()).to(new LiveOrigin(start.epoch(), start.incarnation(), order.snapshot()), order.epoch());
-        } catch (IOException failed) {
-            throw new IOException("cannot roll back to snapshot %s: %s. To start without it, run 'guest rollback %s --cancel'"
-                    .formatted(order.backup(), Failure.describe(failed), start.guest()), failed);
-        }
-    }
-
-    @Override
-    public Optional<Problem> check(GuestSpec spec, boolean isCopied) throws IOException {
-        String guest = spec.storageName();
-        FolderCheck folder = new FolderCheck(live(guest));
-        try {
-            if (dataset.isEmpty() && !Files.notExists(live(guest))) {
-                // To the driver, a folder that cannot be read is not there.
-                folder.requireReadable();
-            }
-            if (!driver.hasLive(guest)) {
-                return Optional.of(new Problem(
-                        "there is no live volume at " + live(guest), isUntouched(guest) ? Kind.NOTHING_THERE : Kind.DAMAGED));
-            }
-            Optional<String> unusable = driver.whyUnusable(guest);
-            if (unusable.isPresent()) {
-                return Optional.of(new Problem(unusable.get(), lacksKey(guest) ? Kind.REFUSED : Kind.DAMAGED));
-            }
-            requireUsable(spec, folder, isCopied);
-            return Optional.empty();
-        } catch (Damage damage) {
-            return Optional.of(new Problem(damage.getMessage(), Kind.DAMAGED));
-        }
-    }
-
-    private void requireUsable(GuestSpec spec, FolderCheck folder, boolean isCopied) throws IOException {
-        List<String> files = MachineFiles.of(spec.machine()).all();
-        folder.requireRoom(spec.machine() == null && spec.runAs() == null);
-        folder.tryWriting();
-        new ExpectedContent(driver, spec.storageName()).require(files, isCopied);
-        if (isCopied && spec.machine() != null) {
-            new ExpectedContent(driver, spec.storageName()).requireNoShorter(spec.machine());
-        }
-        for (String file : files) {
-            if (folder.find(file).filter(BasicFileAttributes::isRegularFile).isPresent()) {
-                folder.requireReadable(file);
-                folder.requireWritable(file);
-            }
-        }
-    }
-
-    private boolean isUntouched(String guest) throws IOException {
-        try {
-            return driver.isUntouched(guest);
-        } catch (UncheckedIOException unreadable) {
-            return false;
-        }
-    }
-
-    private boolean lacksKey(String guest) throws IOException {
-        return dataset.isPresent() && LockedVolume.isLocked(new ZfsCommand(ZFS_ANSWERS_WITHIN), dataset.get(), guest);
-    }
-
-    @Override
-    public boolean holdsData(String guest) throws IOException {
-        if (!Files.isDirectory(live(guest))) {
-            return false;
-        }
-        FolderCheck folder = new FolderCheck(live(guest));
-        folder.requireReadable();
-        return !folder.isEmpty() && driver.hasLive(guest);
-    }
-
-    @Override
-    public boolean isInSnapshot(String guest, String file) throws IOException {
-        return new ExpectedContent(driver, guest).includes(file);
-    }
-
-    @Override
-    public void acceptIfEmpty(String guest, long epoch) throws IOException {
-        new ExpectedContent(driver, guest).acceptIfEmpty(epoch);
-    }
-
-    /** A directory is promoted by copying it. ZFS needs no room for that, and the state of its pool is in the heartbeats. */
-    @Override
-    public boolean lacksRoom(String guest) {
-        try {
-            if (dataset.isPresent() || driver.hasLive(guest)) {
-                return false;
-            }
-            long free = volumes.toFile().getUsableSpace();
-            // What is half empty has room for a copy of anything: no manifest needs to be read.
-            return free < volumes.toFile().getTotalSpace() / 2 && free < driver.roomToPromote(guest);
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    @Override
-    public Optional<String> promoted(String guest, long epoch) throws IOException {
-        return driver.origin(guest).filter(made -> made.epoch() == epoch).map(LiveOrigin::snapshot);
-    }
-
-    @Override
-    public boolean wentBack(String guest, Snapshot copy) throws IOException {
-        if (new Replacement(volumes, dataset, guest).cameAfter(copy.epoch())
-                // The source of a live migration got what its target wrote.
-                || new MirrorStore(driver, guest).lastMigration() == copy.epoch() && driver.origin(guest).map(LiveOrigin::epoch).orElse(0L) < copy.epoch()) {
-            return false;
-        }
-        List<StoredSnapshot> own = driver.snapshots(guest);
-        return VolumeRule.wentBack(
-                own.isEmpty() ? null : own.getLast().snapshot(), driver.origin(guest).map(LiveOrigin::epoch).orElse(0L), copy);
-    }
-
-    /**
-     * Empty, or with what was imported for it. A start that is refused may leave files of its own, such as the empty disks of a
-     * machine, and the next one goes on with them.
-     */
-    @Override
-    public Optional<Problem> create(String guest) throws IOException {
-        StagedVolume staged = staged(guest);
-        if (staged.stage() == StagedVolume.Stage.PARTIAL) {
-            return Optional.of(new Problem("an import of its data is running here or was interrupted: 'guest import' resumes it, "
-                    + "or starts over with --anew; for a restore, run 'backup restore' again", Kind.REFUSED));
-        }
-        if (staged.stage() == StagedVolume.Stage.WHOLE) {
-            new NewerReplica(driver).keepBeforeRestore(guest);
-        }
-        driver.create(guest);
-        if (StagedVolume.isEmpty(live(guest))) {
-            if (staged.takeOver(live(guest))) {
-                driver.create(guest);
-            } else {
-                staged.markNew(live(guest));
-            }
-        }
-        Optional<Problem> unusable = driver.whyUnusable(guest).map(reason -> new Problem(reason, Kind.REFUSED));
-        return unusable.isPresent() || StagedVolume.isEmpty(live(guest)) || hasNotRun(staged, guest)
-                ? unusable
-                : Optional.of(new Problem("the volume of the new guest is not empty: " + live(guest)
-                        + ". To begin empty, move its files away. To use a removed guest's data, remove this guest and add it"
-                        + " without --fresh", Kind.REFUSED));
-    }
-
-    /** Snapshots are taken of a guest that runs: they count if this node was cut off before it noted the start. */
-    private boolean hasNotRun(StagedVolume staged, String guest) throws IOException {
-        return staged.isNew(live(guest)) && driver.snapshots(guest).isEmpty();
-    }
-
-    @Override
-    public void started(String guest) throws IOException {
-        staged(guest).started();
-    }
-
-    private StagedVolume staged(String guest) {
-        return StagedVolume.of(volumes, dataset, guest);
     }
 }

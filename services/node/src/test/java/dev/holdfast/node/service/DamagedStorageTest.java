@@ -85,13 +85,15 @@ class DamagedStorageTest {
         Files.move(live, live.resolveSibling("x"));
 
         assertDamage(PROGRAM, "there is no live volume at " + live);
-        assertThat(storage.holdsData(GUEST)).isFalse();
-        assertThat(storage.check(PROGRAM.with(GuestSpec::name, "other"), false).map(Problem::kind))
+        assertThat(storage.volumes().holdsData(GUEST)).isFalse();
+        assertThat(storage.volumes()
+                        .check(PROGRAM.with(GuestSpec::name, "other"), false)
+                        .map(Problem::kind))
                 .contains(Problem.Kind.NOTHING_THERE);
 
         Files.move(live.resolveSibling("x"), live);
-        assertThat(storage.check(PROGRAM, true)).isEmpty();
-        assertThat(storage.holdsData(GUEST)).isTrue();
+        assertThat(storage.volumes().check(PROGRAM, true)).isEmpty();
+        assertThat(storage.volumes().holdsData(GUEST)).isTrue();
         assertThat(FileTree.children(live)).containsExactly(live.resolve("row"));
     }
 
@@ -99,7 +101,9 @@ class DamagedStorageTest {
     void anEmptyVolumeIsDamageIfItsNewestSnapshotHasFiles() throws IOException {
         given();
         snapshot(1);
-        assertThat(storage.check(PROGRAM, true)).as("it never had any").isEmpty();
+        assertThat(storage.volumes().check(PROGRAM, true))
+                .as("it never had any")
+                .isEmpty();
         write("row");
         snapshot(2);
 
@@ -107,14 +111,14 @@ class DamagedStorageTest {
         Files.createDirectory(live.resolve("lost+found"));
 
         assertDamage(PROGRAM, live + " is empty, but its newest snapshot has files");
-        assertThat(storage.holdsData(GUEST)).isFalse();
+        assertThat(storage.volumes().holdsData(GUEST)).isFalse();
     }
 
     @Test
     void anEmptyVolumeWithoutSnapshotsIsDamageIfThereAreReplicas() throws IOException {
         given();
 
-        assertThat(storage.check(PROGRAM, false)).isEmpty();
+        assertThat(storage.volumes().check(PROGRAM, false)).isEmpty();
         assertDamage(PROGRAM, live + " is empty, and its snapshots there are gone");
     }
 
@@ -123,8 +127,8 @@ class DamagedStorageTest {
         given("pid");
         snapshot(1);
         Files.delete(live.resolve("pid"));
-        storage.acceptIfEmpty(GUEST, 1);
-        assertThat(storage.check(PROGRAM, true)).isEmpty();
+        storage.volumes().acceptIfEmpty(GUEST, 1);
+        assertThat(storage.volumes().check(PROGRAM, true)).isEmpty();
 
         write("row");
         snapshot(2);
@@ -138,7 +142,9 @@ class DamagedStorageTest {
     void aFileOfAMachineMayBeMadeOnlyIfItsNewestSnapshotLacksIt(String file) throws IOException {
         given("system.raw");
         snapshot(1);
-        assertThat(storage.check(MACHINE, true)).as("it was just added").isEmpty();
+        assertThat(storage.volumes().check(MACHINE, true))
+                .as("it was just added")
+                .isEmpty();
         write(file);
         snapshot(2);
 
@@ -162,14 +168,15 @@ class DamagedStorageTest {
         Stream.of("system.raw", "data.raw", TPM).forEach(this::write);
         snapshot(2);
 
-        assertThat(storage.checkRollback(MACHINE, snapshot)).endsWith("keep their present data: data.raw, " + TPM);
-        storage.rollBack(rollback(MACHINE, snapshot));
+        assertThat(storage.volumes().checkRollback(MACHINE, snapshot))
+                .endsWith("keep their present data: data.raw, " + TPM);
+        storage.volumes().rollBack(rollback(MACHINE, snapshot));
 
         assertThat(live.resolve("system.raw")).hasContent("before");
         assertThat(live.resolve("data.raw")).hasContent("data.raw");
         assertThat(live.resolve(TPM)).hasContent(TPM);
         assertThat(live.resolveSibling("aside/before-rollback/data.raw")).hasContent("data.raw");
-        assertThat(storage.check(MACHINE, true)).isEmpty();
+        assertThat(storage.volumes().check(MACHINE, true)).isEmpty();
     }
 
     @Test
@@ -178,10 +185,11 @@ class DamagedStorageTest {
         Path obstacle = Files.createDirectories(live.resolve("data.raw.new/in-the-way"));
         String snapshot = snapshot(1);
         write("data.raw");
-        assertThatThrownBy(() -> storage.rollBack(rollback(MACHINE, snapshot))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> storage.volumes().rollBack(rollback(MACHINE, snapshot)))
+                .isInstanceOf(IOException.class);
         Files.delete(obstacle);
 
-        storage.replace(MACHINE, null);
+        storage.volumes().replace(MACHINE, null);
 
         assertThat(live.resolve("data.raw")).hasContent("data.raw");
     }
@@ -193,10 +201,10 @@ class DamagedStorageTest {
         write("row");
         snapshot(2);
 
-        storage.rollBack(rollback(PROGRAM, snapshot));
+        storage.volumes().rollBack(rollback(PROGRAM, snapshot));
 
         assertThat(live).isEmptyDirectory();
-        assertThat(storage.check(PROGRAM, true)).isEmpty();
+        assertThat(storage.volumes().check(PROGRAM, true)).isEmpty();
     }
 
     @Test
@@ -208,7 +216,7 @@ class DamagedStorageTest {
         staged.complete();
         new Replacement(volumes, Optional.empty(), GUEST).order(3);
 
-        storage.replace(MACHINE, null);
+        storage.volumes().replace(MACHINE, null);
 
         assertThat(live.resolve("system.raw")).hasContent("restored");
         assertThat(live.resolve("data.raw")).hasContent("data.raw");
@@ -227,9 +235,10 @@ class DamagedStorageTest {
         given();
         Files.writeString(live.resolve("row"), "x".repeat(2 << 20));
         String snapshot = snapshot(1);
-        assertThat(storage.checkRollback(PROGRAM, snapshot)).isEqualTo("There is room for the rollback");
+        assertThat(storage.volumes().checkRollback(PROGRAM, snapshot)).isEqualTo("There is room for the rollback");
         Files.write(live.resolve("newer"), new byte[3 << 20]);
-        assertThatThrownBy(() -> storage.checkRollback(PROGRAM, snapshot)).hasMessageContaining("needs 2MiB");
+        assertThatThrownBy(() -> storage.volumes().checkRollback(PROGRAM, snapshot))
+                .hasMessageContaining("needs 2MiB");
 
         assertThatThrownBy(() -> Files.write(live.resolve("more"), new byte[8 << 20]))
                 .isInstanceOf(IOException.class);
@@ -272,7 +281,7 @@ class DamagedStorageTest {
     }
 
     private void assertDamage(GuestSpec guest, String reason) throws IOException {
-        Problem problem = storage.check(guest, true).orElseThrow();
+        Problem problem = storage.volumes().check(guest, true).orElseThrow();
         assertThat(problem.reason()).startsWith(reason);
         assertThat(problem.kind()).isEqualTo(Problem.Kind.DAMAGED);
     }
@@ -284,8 +293,8 @@ class DamagedStorageTest {
 
     private void given(String... files) throws IOException {
         storage = StorageTest.storage(folder, Optional.ofNullable(pool).map(name -> name + "/{node}"));
-        storage.create(GUEST);
-        storage.started(GUEST);
+        storage.volumes().create(GUEST);
+        storage.volumes().started(GUEST);
         live = storage.live(GUEST);
         Stream.of(files).forEach(this::write);
     }

@@ -216,7 +216,7 @@ final class GuardedServices implements AutoCloseable {
                 node,
                 LIFE,
                 folder.machine(),
-                storage,
+                storage.volumes(),
                 folder.run(),
                 machine,
                 folder.logs(),

@@ -110,8 +110,8 @@ final class NodeOnFolderLog {
     }
 
     private static void importFiles(Path from, Storage storage) throws IOException {
-        assertThat(storage.create(TwoNodes.GUEST)).isEmpty();
-        storage.expectDisks(TwoNodes.GUEST);
+        assertThat(storage.volumes().create(TwoNodes.GUEST)).isEmpty();
+        storage.volumes().expectDisks(TwoNodes.GUEST);
         String live = storage.live(TwoNodes.GUEST).toString();
         assertThat(Command.of("cp", "-r", "--sparse=always", from + "/.", live)
                         .unlimited()

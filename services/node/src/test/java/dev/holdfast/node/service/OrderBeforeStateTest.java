@@ -65,8 +65,8 @@ class OrderBeforeStateTest {
                 Optional.empty());
         storage = new Storage(
                 new NodeConfig(cluster, "a"), new NodeFolder(root), SchemaIds.derived(SchemaCatalogue.load()));
-        assertThat(storage.create("db")).isEmpty();
-        storage.started("db");
+        assertThat(storage.volumes().create("db")).isEmpty();
+        storage.volumes().started("db");
         node = new ServicesOnFolders(new NodeFolder(root), storage);
     }
 

@@ -50,45 +50,45 @@ class StorageTest {
     void aNewGuestBeginsWithAnEmptyVolumeAndNotWithWhatSomebodyLeftThere() throws IOException {
         Storage storage = storage(Optional.empty());
 
-        assertThat(storage.create(GUEST)).isEmpty();
+        assertThat(storage.volumes().create(GUEST)).isEmpty();
         assertThat(storage.live(GUEST)).isEmptyDirectory();
 
         Files.createDirectories(storage.live("other"));
         Files.writeString(storage.live("other").resolve("row"), "of another guest");
-        assertThat(storage.create("other")).map(Problem::reason).get().asString().contains("is not empty", "move its files away");
+        assertThat(storage.volumes().create("other")).map(Problem::reason).get().asString().contains("is not empty", "move its files away");
     }
 
     @Test
     void whatARefusedStartLeftIsThereForTheNextOneUntilTheGuestHasRun() throws IOException {
         Storage storage = storage(Optional.empty());
-        storage.create(GUEST);
+        storage.volumes().create(GUEST);
         Files.writeString(storage.live(GUEST).resolve("disk.raw"), "made for its machine");
 
-        assertThat(storage.create(GUEST)).as("the next start").isEmpty();
+        assertThat(storage.volumes().create(GUEST)).as("the next start").isEmpty();
 
-        storage.started(GUEST);
-        assertThat(storage.create(GUEST)).map(Problem::reason).get().asString().contains("is not empty");
+        storage.volumes().started(GUEST);
+        assertThat(storage.volumes().create(GUEST)).map(Problem::reason).get().asString().contains("is not empty");
     }
 
     @Test
     void aVolumeWhoseNewestSnapshotIsOlderThanACopyElsewhereWentBack() throws IOException {
         Storage storage = storage(Optional.empty());
-        storage.create(GUEST);
-        assertThat(storage.wentBack(GUEST, copy(2, 7))).as("without a snapshot nothing can be said").isFalse();
+        storage.volumes().create(GUEST);
+        assertThat(storage.volumes().wentBack(GUEST, copy(2, 7))).as("without a snapshot nothing can be said").isFalse();
 
         storage.driver().snapshot(new SnapshotRequest(
                 GUEST, 2, 7, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
 
-        assertThat(storage.wentBack(GUEST, copy(1, 99))).isFalse();
-        assertThat(storage.wentBack(GUEST, copy(2, 7))).isFalse();
-        assertThat(storage.wentBack(GUEST, copy(2, 8))).isTrue();
-        assertThat(storage.wentBack(GUEST, copy(3, 1))).isTrue();
+        assertThat(storage.volumes().wentBack(GUEST, copy(1, 99))).isFalse();
+        assertThat(storage.volumes().wentBack(GUEST, copy(2, 7))).isFalse();
+        assertThat(storage.volumes().wentBack(GUEST, copy(2, 8))).isTrue();
+        assertThat(storage.volumes().wentBack(GUEST, copy(3, 1))).isTrue();
     }
 
     @Test
     void aVolumeThatWasRestoredInPlaceDidNotGoBackBehindTheCopiesOfTheRunBefore() throws IOException {
         Storage storage = storage(Optional.empty());
-        storage.create(GUEST);
+        storage.volumes().create(GUEST);
         storage.driver().snapshot(new SnapshotRequest(
                 GUEST, 2, 7, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
         StagedVolume staged = staged(Optional.empty());
@@ -96,13 +96,13 @@ class StorageTest {
         staged.complete();
         new Replacement(storage.live(GUEST).getParent().getParent(), Optional.empty(), GUEST).order(3);
 
-        storage.replace(PROGRAM, null);
+        storage.volumes().replace(PROGRAM, null);
 
-        assertThat(storage.check(PROGRAM, false)).isEmpty();
+        assertThat(storage.volumes().check(PROGRAM, false)).isEmpty();
 
         assertThat(storage.live(GUEST).resolve("row")).hasContent("restored");
-        assertThat(storage.wentBack(GUEST, copy(3, 1))).isFalse();
-        assertThat(storage.wentBack(GUEST, copy(4, 1))).as("a copy of the restored data's own run").isTrue();
+        assertThat(storage.volumes().wentBack(GUEST, copy(3, 1))).isFalse();
+        assertThat(storage.volumes().wentBack(GUEST, copy(4, 1))).as("a copy of the restored data's own run").isTrue();
     }
 
     private static Snapshot copy(long epoch, long sequence) {
@@ -141,17 +141,17 @@ class StorageTest {
     private void importedDataIsTakenOver(Storage storage, StagedVolume staged) throws IOException {
         Files.writeString(staged.open().resolve("row"), "kept");
 
-        assertThat(storage.create(GUEST)).as("half of it").map(Problem::reason).get().asString().contains("an import of its data is running");
+        assertThat(storage.volumes().create(GUEST)).as("half of it").map(Problem::reason).get().asString().contains("an import of its data is running");
 
         staged.complete();
-        assertThat(storage.create(GUEST)).as("first start").isEmpty();
+        assertThat(storage.volumes().create(GUEST)).as("first start").isEmpty();
         assertThat(storage.live(GUEST).resolve("row")).hasContent("kept");
         assertThat(staged.stage()).isEqualTo(StagedVolume.Stage.NOTHING);
-        assertThat(storage.create(GUEST)).as("again, since the guard refused the first start").isEmpty();
-        storage.started(GUEST);
-        assertThat(storage.check(PROGRAM, false)).as("a later start").isEmpty();
+        assertThat(storage.volumes().create(GUEST)).as("again, since the guard refused the first start").isEmpty();
+        storage.volumes().started(GUEST);
+        assertThat(storage.volumes().check(PROGRAM, false)).as("a later start").isEmpty();
         assertThat(storage.live(GUEST).resolve("row")).hasContent("kept");
-        assertThat(storage.create(GUEST)).as("for another guest of that name")
+        assertThat(storage.volumes().create(GUEST)).as("for another guest of that name")
                 .map(Problem::reason).get().asString().contains("is not empty");
     }
 
@@ -162,7 +162,7 @@ class StorageTest {
         staged.discard();
 
         assertThat(staged.stage()).isEqualTo(StagedVolume.Stage.NOTHING);
-        assertThat(storage(Optional.empty()).create(GUEST)).isEmpty();
+        assertThat(storage(Optional.empty()).volumes().create(GUEST)).isEmpty();
     }
 
     private StagedVolume staged(Optional<String> dataset) {
@@ -173,7 +173,7 @@ class StorageTest {
     @ValueSource(booleans = {false, true})
     void restoredDataKeepsTheNewestSnapshotAsABranchIfNoVolumeHoldsIt(boolean isInPlace) throws IOException {
         Storage storage = storage(Optional.empty());
-        storage.create(GUEST);
+        storage.volumes().create(GUEST);
         Path row = Files.writeString(storage.live(GUEST).resolve("row"), "newer");
         storage.driver().snapshot(new SnapshotRequest(
                 GUEST, 2, 7, "a", LIFE, () -> Duration.ZERO, Pause.NOT_RUNNING, Duration.ofSeconds(30)));
@@ -187,7 +187,7 @@ class StorageTest {
             replacement.order(3);
             replacement.carryOut(storage.driver(), null);
         } else {
-            storage.create(GUEST);
+            storage.volumes().create(GUEST);
         }
 
         assertThat(row).hasContent("restored");

@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.HostReport;
@@ -12,8 +12,8 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.GuestView;
 import dev.holdfast.host.lookup.NodeMemory;
+import dev.holdfast.host.lookup.Poller;
 import dev.holdfast.messaging.TopicWriter;
-import dev.holdfast.node.process.Poller;
 import dev.holdfast.recovery.facts.NodeFacts;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.plan.ClusterStop;

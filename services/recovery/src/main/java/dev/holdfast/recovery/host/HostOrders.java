@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.node.Incarnation;

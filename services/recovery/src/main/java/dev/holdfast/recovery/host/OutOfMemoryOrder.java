@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.guard.protocol.GuestView;

@@ -1,4 +1,4 @@
-package dev.holdfast.node.host;
+package dev.holdfast.recovery.host;
 
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.node.DecisionWatch;
@@ -7,7 +7,7 @@ import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.Plans;
 import dev.holdfast.host.file.AtomicFile;
-import dev.holdfast.node.process.Poller;
+import dev.holdfast.host.lookup.Poller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

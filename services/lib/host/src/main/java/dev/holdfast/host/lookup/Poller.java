@@ -1,4 +1,4 @@
-package dev.holdfast.node.process;
+package dev.holdfast.host.lookup;
 
 import java.time.Duration;
 
