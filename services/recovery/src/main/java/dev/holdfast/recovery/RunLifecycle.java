@@ -179,7 +179,14 @@ final class RunLifecycle implements AutoCloseable {
         state = new Probing(
                 run,
                 watch,
-                new ProbeLoop(guest, probe, pauses, signs, vm, event -> thread.execute(() -> probed(order, event))));
+                new ProbeLoop(
+                        guest,
+                        probe,
+                        probe::answeredBefore,
+                        pauses,
+                        signs,
+                        vm,
+                        event -> thread.execute(() -> probed(order, event))));
         if (order.newVolume()) {
             persistFirstStart(order);
         }

@@ -15,6 +15,8 @@ import java.util.Optional;
  *   any other           --refusal--------------------------------------&gt; REFUSING
  *   STARTING            --failure after startWithin--------------------&gt; DOWN, or WORKING for a machine
  *   ANSWERING, REFUSING --failuresBeforeDown failures in a row---------&gt; DOWN, or WORKING for a machine
+ *   STARTING            --the log shows an answer in this run----------&gt; ADOPTED
+ *   ADOPTED             --failuresBeforeDown failures in a row---------&gt; DOWN, or WORKING for a machine
  *   WORKING             --idle disks, or an hour of silence------------&gt; DOWN
  *   any                 --reset----------------------------------------&gt; STARTING, or DOWN in a boot loop
  * </pre>
@@ -94,7 +96,7 @@ public final class ProbeJudge {
     private Step failed(ProbeState state, ProbeResult.Failing failure, Duration now) {
         boolean overdue = switch (state.phase()) {
             case STARTING -> hasPassed(timing.startWithin(), state.startedAt(), now);
-            case ANSWERING, REFUSING -> state.silence().failures() >= timing.failuresBeforeDown();
+            case ADOPTED, ANSWERING, REFUSING -> state.silence().failures() >= timing.failuresBeforeDown();
             case WORKING -> true;
             case DOWN -> false;
         };

@@ -17,6 +17,8 @@ public record ProbeState(Phase phase, Duration startedAt, int refusals, Silence 
     public enum Phase {
         /** Started or reset, has not answered yet. */
         STARTING,
+        /** Answered an earlier process of this node in the same run, and has not answered this process yet. */
+        ADOPTED,
         /** Answers. */
         ANSWERING,
         /** Is alive, and refuses the probe. */
@@ -30,6 +32,11 @@ public record ProbeState(Phase phase, Duration startedAt, int refusals, Silence 
     /** A guest just started. */
     public static ProbeState startedAt(Duration now) {
         return new ProbeState(Phase.STARTING, now, 0, null);
+    }
+
+    /** The same guest, once it is known that it answered before. The quick probes of a start do not count as failures. */
+    public ProbeState adopted() {
+        return phase == Phase.STARTING ? new ProbeState(Phase.ADOPTED, startedAt, 0, null) : this;
     }
 
     ProbeState in(Phase next) {

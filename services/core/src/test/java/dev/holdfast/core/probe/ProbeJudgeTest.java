@@ -35,6 +35,25 @@ class ProbeJudgeTest {
     }
 
     @Test
+    void anAdoptedGuestIsDownAfterTheUsualFailuresAndEarlierOnesDoNotCount() {
+        failsAt(101);
+        state = state.adopted();
+        for (int failures = 1; failures < TIMING.failuresBeforeDown(); failures++) {
+            failsAt(101 + failures);
+        }
+        assertThat(news).isEmpty();
+        failsAt(110);
+        assertThat(news).containsExactly(new ProbeNews.Down("silent"));
+    }
+
+    @Test
+    void theFirstAnswerOfAnAdoptedGuestIsReported() {
+        state = state.adopted();
+        answersAt(102);
+        assertThat(news).hasExactlyElementsOfTypes(ProbeNews.Answers.class);
+    }
+
+    @Test
     void eachFailureBeforeDoublesTheTimeToStartUpToAnHour() {
         assertThat(TIMING.after(0)).isEqualTo(TIMING);
         assertThat(TIMING.after(3).startWithin()).isEqualTo(Duration.ofMinutes(4));

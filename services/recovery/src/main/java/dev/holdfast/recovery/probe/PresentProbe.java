@@ -5,6 +5,7 @@ import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ProbeTiming;
+import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.probe.Probe;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -26,6 +27,7 @@ public final class PresentProbe implements Supplier<PresentProbe.Asking> {
     private final Supplier<Optional<GuestState>> known;
     private boolean knowsFailures;
     private int failuresBefore;
+    private boolean answeredBefore;
     private ProbeSpec spec;
     private Asking asking;
 
@@ -51,17 +53,26 @@ public final class PresentProbe implements Supplier<PresentProbe.Asking> {
         if (!knowsFailures && state.isPresent()) {
             knowsFailures = true;
             failuresBefore = state.get().attempts().inAll(started.restart());
+            answeredBefore = state.get().phase() instanceof GuestPhase.Running running
+                    && running.runner().epoch() == values.epoch() && running.answering();
             if (failuresBefore > 0) {
                 spec = null;
                 asking = null;
             }
         }
         ProbeSpec now = state.map(guest -> guest.spec().probe()).orElse(spec == null ? started.probe() : spec);
+        // The log does not say which probe was answered. A changed one may have a mistake.
+        answeredBefore &= now.equals(started.probe());
         if (!now.equals(spec)) {
             spec = now;
             asking = asking(now);
         }
         return asking;
+    }
+
+    /** Whether the log, when {@link #get} first found the guest there, showed this run as answering this probe. */
+    public boolean answeredBefore() {
+        return answeredBefore;
     }
 
     /** A probe that fits only what else was changed of the guest has to wait with that for the next start. */

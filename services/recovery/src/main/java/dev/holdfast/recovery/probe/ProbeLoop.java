@@ -8,6 +8,7 @@ import dev.holdfast.core.probe.ProbeState;
 import dev.holdfast.guard.client.PauseLog;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,27 +22,31 @@ public final class ProbeLoop implements AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final Supplier<PresentProbe.Asking> present;
+    private final BooleanSupplier answeredBefore;
     private final Consumer<ProbeNews> listener;
     private final Circumstances circumstances;
     private final Thread thread;
     private final long origin = System.nanoTime();
     private PresentProbe.Asking asking;
     private ProbeState state = ProbeState.startedAt(Duration.ZERO);
-    private boolean answering;
+    /** Null before the first. */
+    private ProbeNews lastEvent;
     private volatile Duration answeredAt;
 
     /**
      * Begins to probe at once.
      *
      * @param present how the guest is to be asked now
+     * @param answeredBefore whether the guest answered this probe before the loop began; this may become known late
      * @param machine null for a program
      * @param listener gets each transition, in order, on the loop's thread; while it works nothing is probed
      */
     public ProbeLoop(
-            String guest, Supplier<PresentProbe.Asking> present, PauseLog pauses, NodeSigns node, MachineSigns machine,
-            Consumer<ProbeNews> listener) {
+            String guest, Supplier<PresentProbe.Asking> present, BooleanSupplier answeredBefore, PauseLog pauses, NodeSigns node,
+            MachineSigns machine, Consumer<ProbeNews> listener) {
         this.circumstances = new Circumstances(pauses, node, machine);
         this.present = present;
+        this.answeredBefore = answeredBefore;
         this.asking = present.get();
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("probe-loop-" + guest).start(this::run);
@@ -83,6 +88,11 @@ public final class ProbeLoop implements AutoCloseable {
     /** Returns the time from this probe's beginning to the next one's. */
     private Duration probe(Duration begun) throws InterruptedException {
         ProbeJudge judge = new ProbeJudge(asking.timing(), circumstances.isOfMachine());
+        // The first failure does not count: a new process may spend that probe's time on loading a driver.
+        // An event of this loop, such as a reboot, is newer than the log.
+        if (lastEvent == null && state.silence() != null && answeredBefore.getAsBoolean()) {
+            state = state.adopted();
+        }
         circumstances.probeBegins();
         ProbeResult result = asking.probe().ask();
         Duration ended = now();
@@ -101,11 +111,10 @@ public final class ProbeLoop implements AutoCloseable {
 
     /** That it answers a changed probe, too, is no news. */
     private void tell(ProbeNews news) {
-        boolean answers = news instanceof ProbeNews.Answers;
-        if (!(answers && answering)) {
+        if (!(news instanceof ProbeNews.Answers && lastEvent instanceof ProbeNews.Answers)) {
             listener.accept(news);
         }
-        answering = answers;
+        lastEvent = news;
     }
 
     private void awaitNext(Duration due) throws InterruptedException {

@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -111,7 +112,7 @@ class ProbeLoopTest {
             int port = guest.getLocalPort();
             AtomicReference<PresentProbe.Asking> present = new AtomicReference<>(asking(ProbeSpec.Tcp.DEFAULT
                     .with(ProbeSpec.Tcp::timing, seldom), port));
-            try (ProbeLoop loop = new ProbeLoop("g", present::get, pauses(), node, null, news::add)) {
+            try (ProbeLoop loop = new ProbeLoop("g", present::get, () -> false, pauses(), node, null, news::add)) {
                 assertThat(next()).isInstanceOf(ProbeNews.Answers.class);
                 present.set(asking(ProbeSpec.Command.builder()
                         .set(ProbeSpec.Command::command, List.of("false"))
@@ -124,9 +125,47 @@ class ProbeLoopTest {
         }
     }
 
+    @Test
+    void theFirstFailedProbeOfAnAdoptedGuestDoesNotCount() throws Exception {
+        Path count = run.resolve("count");
+        PresentProbe.Asking asking = asking(ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, List.of("sh", "-c", "echo >> " + count + "; exit $(wc -l < " + count + ")"))
+                .set(ProbeSpec.Command::timing, QUICK)
+                .build(), 1);
+
+        try (ProbeLoop _ = new ProbeLoop("g", () -> asking, () -> true, pauses(), node, null, news::add)) {
+            assertThat(next()).isEqualTo(new ProbeNews.Down("sh ended with status " + (QUICK.failuresBeforeDown() + 1)));
+        }
+    }
+
+    @Test
+    void aRebootThatWasSeenCountsMoreThanAnAnswerOnTheLog() throws Exception {
+        PresentProbe.Asking asking = asking(ProbeSpec.Command.builder()
+                .set(ProbeSpec.Command::command, List.of("false"))
+                .set(ProbeSpec.Command::timing, QUICK.with(ProbeTiming::startWithin, Duration.ofSeconds(1)))
+                .build(), 1);
+        MachineSigns rebooted = new MachineSigns() {
+            @Override
+            public int resets() {
+                return 1;
+            }
+
+            @Override
+            public OptionalLong diskBytes() {
+                return OptionalLong.empty();
+            }
+        };
+
+        try (ProbeLoop _ = new ProbeLoop("g", () -> asking, () -> true, pauses(), node, rebooted, news::add)) {
+            assertThat(next()).isInstanceOf(ProbeNews.Reboots.class);
+            assertThat(next()).isInstanceOfSatisfying(ProbeNews.Down.class, down ->
+                    assertThat(down.reason()).startsWith("no answer within 1 s"));
+        }
+    }
+
     private ProbeLoop loop(int port) {
         PresentProbe.Asking asking = asking(ProbeSpec.Tcp.DEFAULT.with(ProbeSpec.Tcp::timing, QUICK), port);
-        return new ProbeLoop("g", () -> asking, pauses(), node, null, news::add);
+        return new ProbeLoop("g", () -> asking, () -> false, pauses(), node, null, news::add);
     }
 
     private PauseLog pauses() {
