@@ -5,6 +5,8 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.OwnedProcess.State;
 import dev.holdfast.replication.mirror.RunSnapshots;
+import dev.holdfast.replication.schedule.SnapshotPlan;
+import dev.holdfast.replication.schedule.SnapshotSchedule;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.schedule;
 
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Whether snapshots of one run are taken, and when. It does no I/O, and {@link OwnedGuest} calls it under its lock.
+ * Whether snapshots of one run are taken, and when. It does no I/O, and {@code OwnedGuest} calls it under its lock.
  *
  * <pre>
  * state                      input    next       meaning
@@ -33,29 +33,36 @@ import org.jspecify.annotations.NullMarked;
  * <p>Any other input changes nothing. All times are of the node's witness clock.
  */
 @NullMarked
-final class SnapshotSchedule {
+public final class SnapshotSchedule {
 
     /** The states of the first table. */
-    sealed interface State {}
+    public sealed interface State {}
 
     /** The guest was seen running, and the thread that takes its snapshots has not ended. */
-    sealed interface WithPlan extends State {
+    public sealed interface WithPlan extends State {
         SnapshotPlan plan();
     }
 
-    record Incoming() implements State {}
+    /** The target of a live migration waits for its source. */
+    public record Incoming() implements State {}
 
-    record Starting() implements State {}
+    /** The guest was not seen running yet. */
+    public record Starting() implements State {}
 
-    record Active(SnapshotPlan plan) implements WithPlan {}
+    /** Snapshots are taken. */
+    public record Active(SnapshotPlan plan) implements WithPlan {}
 
-    record Suspended(SnapshotPlan plan) implements WithPlan {}
+    /** The source of a live migration takes no further snapshot. */
+    public record Suspended(SnapshotPlan plan) implements WithPlan {}
 
-    record Closing(SnapshotPlan plan) implements WithPlan {}
+    /** Closed, while a snapshot may be under way. */
+    public record Closing(SnapshotPlan plan) implements WithPlan {}
 
-    record Ended() implements State {}
+    /** The run is over, and its transfers go on. */
+    public record Ended() implements State {}
 
-    record Closed() implements State {}
+    /** Nothing more is taken or sent. */
+    public record Closed() implements State {}
 
     private enum Pace {
         PLANNED,
@@ -67,28 +74,28 @@ final class SnapshotSchedule {
     private Pace pace = Pace.PLANNED;
 
     /** @param isIncoming whether the run is the target of a live migration */
-    SnapshotSchedule(boolean isIncoming) {
+    public SnapshotSchedule(boolean isIncoming) {
         state = isIncoming ? new Incoming() : new Starting();
     }
 
-    State state() {
+    public State state() {
         return state;
     }
 
-    void begin(SnapshotPlan plan) {
+    public void begin(SnapshotPlan plan) {
         if (state instanceof Starting) {
             state = new Active(plan);
         }
     }
 
-    void suspend() {
+    public void suspend() {
         if (state instanceof Active(SnapshotPlan plan)) {
             state = new Suspended(plan);
         }
     }
 
     /** Returns whether the state has changed. */
-    boolean resume() {
+    public boolean resume() {
         State before = state;
         state = switch (before) {
             case Incoming _ -> new Starting();
@@ -98,19 +105,19 @@ final class SnapshotSchedule {
         return state != before;
     }
 
-    void close() {
+    public void close() {
         state = state instanceof WithPlan running ? new Closing(running.plan()) : new Closed();
     }
 
-    void end() {
+    public void end() {
         state = isClosed() ? new Closed() : new Ended();
     }
 
-    void hold() {
+    public void hold() {
         pace = Pace.HELD;
     }
 
-    void release(Duration now) {
+    public void release(Duration now) {
         pace = isHeld() ? Pace.RELEASED : Pace.PLANNED;
         if (pace == Pace.RELEASED && state instanceof WithPlan running) {
             running.plan().skip(now);
@@ -122,7 +129,7 @@ final class SnapshotSchedule {
      *
      * @param rest how much longer the guest must be left alone after its last pause
      */
-    boolean poll(Duration now, Duration rest) {
+    public boolean poll(Duration now, Duration rest) {
         if (!(state instanceof Active(SnapshotPlan plan))) {
             return false;
         }
@@ -139,27 +146,27 @@ final class SnapshotSchedule {
     }
 
     /** When the next snapshot of the plan is due; empty while it is held, and if there is no plan. */
-    Optional<Duration> due() {
+    public Optional<Duration> due() {
         return !isHeld() && state instanceof WithPlan running
                 ? Optional.of(running.plan().due())
                 : Optional.empty();
     }
 
     /** How many snapshots of the plan were left out. */
-    long missed() {
+    public long missed() {
         return state instanceof WithPlan running ? running.plan().missed() : 0;
     }
 
-    boolean isHeld() {
+    public boolean isHeld() {
         return pace == Pace.HELD;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return state instanceof Closing || state instanceof Closed;
     }
 
     /** Whether no further snapshot will begin. */
-    boolean isOver() {
+    public boolean isOver() {
         return isClosed() || state instanceof Ended;
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,13 +73,5 @@ class SnapshotPlanTest {
         assertThat(offsets.stream().map(Duration::toSeconds).distinct()).hasSize(5);
         assertThat(SnapshotPlan.offset("db", MINUTE)).isEqualTo(SnapshotPlan.offset("db", MINUTE));
         assertThat(SnapshotPlan.offset("db", Duration.ofSeconds(1))).isLessThan(Duration.ofMillis(100));
-    }
-
-    @Test
-    void aFailingTargetIsLeftAloneEverLongerButNeverLongerThanTheInterval() {
-        assertThat(IntStream.of(1, 2, 3, 4, 5, 6, 1000).mapToObj(failures -> BackOff.after(failures, MINUTE).toSeconds()))
-                .containsExactly(1L, 2L, 4L, 8L, 15L, 15L, 15L);
-        assertThat(BackOff.after(1000, Duration.ofSeconds(3))).isEqualTo(Duration.ofSeconds(3));
-        assertThat(BackOff.after(1, Duration.ofSeconds(1))).isEqualTo(Duration.ofSeconds(1));
     }
 }

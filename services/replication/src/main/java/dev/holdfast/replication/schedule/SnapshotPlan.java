@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.schedule;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.zip.CRC32;
  *
  * <p>Not safe for several threads.
  */
-final class SnapshotPlan {
+public final class SnapshotPlan {
 
     /** After a start the first copy is wanted soon, whatever the interval: until then there is nothing to recover. */
     private static final Duration FIRST = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ final class SnapshotPlan {
      *
      * @param now the witness clock
      */
-    SnapshotPlan(String guest, Duration interval, Duration now) {
+    public SnapshotPlan(String guest, Duration interval, Duration now) {
         this.first = now.plus(FIRST).plus(offset(guest, interval));
         this.interval = interval;
     }

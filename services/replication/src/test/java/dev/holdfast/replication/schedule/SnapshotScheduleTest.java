@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.replication.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
