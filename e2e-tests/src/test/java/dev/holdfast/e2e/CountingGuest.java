@@ -48,6 +48,16 @@ final class CountingGuest {
         return answers().getLast().node();
     }
 
+    /** For how many seconds it was silent before its first answer from another node. Writes may be lost. */
+    double failoverFrom(String node, Runnable fault) {
+        int from = answers().size();
+        fault.run();
+        awaitAnswerOfAnyBut(node);
+        List<Answer> all = answers();
+        int first = IntStream.range(from, all.size()).filter(at -> !all.get(at).node().equals(node)).findFirst().orElseThrow();
+        return all.get(first).seconds() - all.get(first - 1).seconds();
+    }
+
     String awaitAnswer() {
         return awaitAnswerOfAnyBut(null);
     }

@@ -82,14 +82,17 @@ class FrozenAndCutIT {
     }
 
     @Test
-    void aNodeThatLosesOnlyKafkaIsFencedWhenItsPromisesHaveEnded() {
+    void aNodeThatLosesOnlyKafkaKeepsItsGuestUntilAPersonEndsItsPromises() {
         Outages outages = new Outages(cluster);
         outages.awaitPromises();
         String owner = cluster.owner();
         long before = cluster.epoch();
 
         outages.cutOff(owner, Traffic.KAFKA);
-        outages.awaitOnPromises(owner, PromiseRules.WITHOUT_HEARTBEATS);
+        outages.awaitOnPromises(owner, PromiseRules.WITHOUT_HEARTBEATS.plus(Timing.FAST.silenceUntilFenced()));
+        assertThat(cluster.events(PromisesEnded.class)).isEmpty();
+
+        assertThat(cluster.holdfast(0, "fence", "end-promises", owner)).contains(cluster.database() + " restarts on", "loses up to");
         cluster.awaitAnsweringElsewhere(owner);
         cluster.healLinks();
 
@@ -115,7 +118,7 @@ class FrozenAndCutIT {
 
     /** Its orders and its beats are led by one broker, so it lacks both or none; see {@link PairCutIT} for all pairs. */
     @Test
-    void aNodeThatDoesNotReachTheLeaderAloneIsReplacedWhileTheLinkIsCut() throws Exception {
+    void aGuestThatEndsOnANodeThatDoesNotReachTheLeaderFailsOverWhileTheLinkIsCut() throws Exception {
         Leaders leaders = new Leaders(cluster);
         leaders.scatter();
         cluster.awaitCalm();
@@ -128,6 +131,8 @@ class FrozenAndCutIT {
         }
         long before = cluster.epoch();
         cluster.cut(owner, leader);
+        cluster.awaitLiveness(owner, Liveness.SUSPECT);
+        cluster.guestProcesses(owner).forEach(process -> process.identity().kill());
 
         cluster.awaitAnsweringElsewhere(owner);
         cluster.healLinks();

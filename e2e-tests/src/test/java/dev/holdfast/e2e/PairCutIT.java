@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /**
  * Two of three nodes do not reach each other for a minute, and the third reaches both: each pair, while the guest's node is
  * the controller and leads everything, and while another one does. The guest's clients notice a failover at the most.
- * A node that does not reach the leader runs on the promises of the third for half of that minute, and is fenced then.
+ * A node that does not reach the leader runs on the promises of the third.
  */
 @Order(21)
 @Tag("release")

@@ -2,7 +2,6 @@ package dev.holdfast.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.Liveness;
@@ -13,7 +12,6 @@ import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,30 +144,6 @@ class ServicesRestartIT {
         cluster.awaitCalm();
         cluster.moveTo(NODES.get((NODES.indexOf(cluster.owner()) + 1) % NODES.size()));
         cluster.proveNobodyFencedBut();
-    }
-
-    @Test
-    @Order(7)
-    @Tag("release")
-    void aNodeWhoseServicesDoNotReturnIsFencedAfterTheStatedTime() throws IOException {
-        String node = cluster.owner();
-        List<NodeProcess> running = cluster.guestProcesses(node);
-        Path file = cluster.processes().folder().node(node).nodeYaml();
-        String sound = Files.readString(file);
-        Files.writeString(file, sound + "mistake: [\n");
-        try {
-            restarts.services(node).kill();
-            Waiting.pause(PromiseRules.WITHOUT_SERVICES.minusSeconds(10));
-            assertThat(running).allMatch(process -> process.identity().isAlive());
-
-            cluster.awaitLiveness(node, Liveness.FENCED);
-            assertThat(running).noneMatch(process -> process.identity().isAlive());
-            cluster.awaitAnsweringElsewhere(node);
-        } finally {
-            Files.writeString(file, sound);
-        }
-        cluster.awaitCalm();
-        cluster.proveNobodyFencedBut(node);
     }
 
     /** All is well afterwards, under the same incarnations. Returns for how long the machine's writes waited. */

@@ -203,6 +203,12 @@ final class Untouched implements AutoCloseable {
         clients().forEach(client -> requireAllRows(client, what));
     }
 
+    /** For a failover, in which only the mirrored machine loses nothing. */
+    void requireAllRowsOfMachine(String what) {
+        awaitRows(machine);
+        requireAllRows(machine, what);
+    }
+
     /** Returns a node that has neither a guest nor the mirror. The program is moved for that, if need be. */
     String freeOneNode() {
         String mirror = machine().mirror().node();

@@ -25,7 +25,8 @@ public final class LiveAddress {
     public static Optional<InetSocketAddress> read(Path runFolder) {
         try {
             String[] words = Files.readString(runFolder.resolve(FILE)).strip().split(" ");
-            return Optional.of(new InetSocketAddress(InetAddress.ofLiteral(words[0]), Integer.parseInt(words[words.length - 1])));
+            return Optional.of(
+                    new InetSocketAddress(InetAddress.ofLiteral(words[0]), Integer.parseInt(words[words.length - 1])));
         } catch (IOException | IllegalArgumentException none) {
             return Optional.empty();
         }

@@ -28,7 +28,8 @@ public final class Announcer implements Beating.PromisingGuard {
     private String refusal;
 
     /** @param additions adds what the services know to the guard's report; must not block */
-    public Announcer(AgentGuard guard, Incarnation incarnation, LeaseClock clock, UnaryOperator<GuardReport> additions) {
+    public Announcer(
+            AgentGuard guard, Incarnation incarnation, LeaseClock clock, UnaryOperator<GuardReport> additions) {
         this.additions = additions;
         this.guard = guard;
         this.incarnation = incarnation;

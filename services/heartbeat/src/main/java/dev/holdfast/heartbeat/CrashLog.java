@@ -62,7 +62,8 @@ public final class CrashLog implements AutoCloseable {
 
     /** The process has sent a heartbeat. Does not block. */
     public void noteLater() {
-        CompletableFuture.delayedExecutor(CrashCount.COUNTS_AFTER.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+        CompletableFuture.delayedExecutor(
+                        CrashCount.COUNTS_AFTER.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(this::note);
     }
 
@@ -76,7 +77,9 @@ public final class CrashLog implements AutoCloseable {
 
     private void write(Stream<Duration> starts) {
         try {
-            AtomicFile.replaceUnsynced(file, starts.map(start -> start.toMillis() + "\n").collect(Collectors.joining("", bootId + "\n", "")));
+            AtomicFile.replaceUnsynced(
+                    file,
+                    starts.map(start -> start.toMillis() + "\n").collect(Collectors.joining("", bootId + "\n", "")));
         } catch (IOException diskFull) {
             LOG.warn("Cannot count the crashes of this process: {}", diskFull.toString());
         }

@@ -70,7 +70,8 @@ public final class OutsideProbes implements AutoCloseable {
         Map<String, List<Long>> silent = new HashMap<>();
         known.forEach((target, probe) -> {
             if (probe.isSilent(target.probe().timing())) {
-                silent.computeIfAbsent(target.runner().node(), _ -> new ArrayList<>()).add(target.runner().epoch());
+                silent.computeIfAbsent(target.runner().node(), _ -> new ArrayList<>())
+                        .add(target.runner().epoch());
             }
         });
         return silent;
@@ -85,7 +86,12 @@ public final class OutsideProbes implements AutoCloseable {
                 Runner runner = running.runner();
                 Optional.ofNullable(guest.spec().address())
                         .or(() -> addresses.computeIfAbsent(runner.node(), cluster::addressOf))
-                        .map(address -> new Target(guest.name(), runner, address, guest.spec().port(), guest.spec().probe()))
+                        .map(address -> new Target(
+                                guest.name(),
+                                runner,
+                                address,
+                                guest.spec().port(),
+                                guest.spec().probe()))
                         .ifPresent(target -> {
                             present.add(target);
                             probeIfDue(target, guest.spec(), running.answering(), executor);
@@ -107,7 +113,8 @@ public final class OutsideProbes implements AutoCloseable {
 
     private void probeIfDue(Target target, GuestSpec spec, boolean isAnswering, Executor executor) {
         boolean isLive = isLive(target);
-        OutsideProbe probe = known.merge(target, OutsideProbe.NEVER, (before, _) -> isLive ? before.withLiveNode() : before);
+        OutsideProbe probe =
+                known.merge(target, OutsideProbe.NEVER, (before, _) -> isLive ? before.withLiveNode() : before);
         if ((isAnswering || !isLive) && probe.isDue(isLive, spec.probe().timing(), clock.get()) && asking.add(target)) {
             executor.execute(() -> ask(target, spec));
         }
@@ -132,8 +139,8 @@ public final class OutsideProbes implements AutoCloseable {
     /** A guest that refuses the probe is alive. */
     private static boolean answers(Target target, GuestSpec spec) throws InterruptedException {
         Runner runner = target.runner();
-        Placeholders values =
-                new Placeholders(spec.name(), null, target.address(), target.port(), runner.node(), runner.epoch(), null, null, null);
+        Placeholders values = new Placeholders(
+                spec.name(), null, target.address(), target.port(), runner.node(), runner.epoch(), null, null, null);
         try {
             return !(Probe.of(spec, values, null).ask() instanceof ProbeResult.Failing);
         } catch (InvalidGuestSpec needsItsNode) {

@@ -57,7 +57,9 @@ final class ServiceHistory {
     /** Whether the run has answered all the time since then. */
     boolean hasAnsweredSince(Runner runner, long time) {
         GuardStep.Answering last = newest.get(runner.node());
-        return last != null && last.epochs().contains(runner.epoch()) && answersSince.getOrDefault(runner.epoch(), now) <= time;
+        return last != null
+                && last.epochs().contains(runner.epoch())
+                && answersSince.getOrDefault(runner.epoch(), now) <= time;
     }
 
     /** For how long it has not answered. */
@@ -88,14 +90,22 @@ final class ServiceHistory {
     }
 
     /** The nodes on which the guest would start by itself, if it wrote until that much after its node's last heartbeat. */
-    static Stream<String> targets(ClusterState state, GuestState guest, NodeState owner, Duration writesFor, Duration mostLoss) {
-        Duration limit = guest.spec().lossLimit() == null ? mostLoss : Collections.min(List.of(guest.spec().lossLimit(), mostLoss));
+    static Stream<String> targets(
+            ClusterState state, GuestState guest, NodeState owner, Duration writesFor, Duration mostLoss) {
+        Duration limit = guest.spec().lossLimit() == null
+                ? mostLoss
+                : Collections.min(List.of(guest.spec().lossLimit(), mostLoss));
         return guest.replicas().entrySet().stream()
                 .filter(replica -> new PlacementModel(state).takes(guest, replica.getKey()))
                 .filter(replica -> guest.isMirroredOn(replica.getKey())
                         || replica.getValue().owner().equals(owner.name())
-                                && replica.getValue().ownerIncarnation().boot() == owner.incarnation().boot()
-                                && owner.sentAt().plus(writesFor).minus(replica.getValue().takenAt()).compareTo(limit) <= 0)
+                                && replica.getValue().ownerIncarnation().boot()
+                                        == owner.incarnation().boot()
+                                && owner.sentAt()
+                                                .plus(writesFor)
+                                                .minus(replica.getValue().takenAt())
+                                                .compareTo(limit)
+                                        <= 0)
                 .map(Map.Entry::getKey);
     }
 }

@@ -51,13 +51,16 @@ public final class ServingIsSpared extends Invariant {
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
         switch (decision.event()) {
             case NodeEvent.PromisesEnded end when end.byHand() -> ended.remove(end.node());
-            case NodeEvent.PromisesEnded end when ServiceHistory.isJudged(after, after.node(end.node())) ->
+            case NodeEvent.PromisesEnded end
+            when ServiceHistory.isJudged(after, after.node(end.node())) ->
                 judgeEnd(decision, after, after.node(end.node()), inputNanos);
             case NodeEvent.PromisesRestored restored -> ended.remove(restored.node());
             case NodeEvent.SuspicionCleared cleared -> ended.remove(cleared.node());
             case NodeEvent.NodeJoined joined -> ended.remove(joined.node());
-            case NodeEvent.NodeFenced fenced -> owedAStart.addAll(Objects.requireNonNullElse(ended.remove(fenced.node()), List.of()));
-            case GuestEvent.PromoteReplica promote when owedAStart.remove(promote.guest()) ->
+            case NodeEvent.NodeFenced fenced ->
+                owedAStart.addAll(Objects.requireNonNullElse(ended.remove(fenced.node()), List.of()));
+            case GuestEvent.PromoteReplica promote
+            when owedAStart.remove(promote.guest()) ->
                 require(
                         promote.dataLoss() != null && promote.dataLoss().compareTo(ServiceHistory.MOST_LOSS) <= 0,
                         promote.summary() + ", and it served when its promises were ended");
@@ -67,10 +70,13 @@ public final class ServingIsSpared extends Invariant {
     }
 
     private void judgeEnd(Decision decision, ClusterState state, NodeState node, long inputNanos) {
-        Duration silence = Majority.provenByWitnesses(decision.cause().evidence().stream().map(Evidence::proven).toList());
+        Duration silence = Majority.provenByWitnesses(
+                decision.cause().evidence().stream().map(Evidence::proven).toList());
         List<GuestState> wanted = state.guests().values().stream()
                 .filter(guest -> guest.isWanted() && !guest.isPassiveOn(node.name()))
-                .filter(guest -> guest.mayRunOn(node.name()) || guest.hasNewestVolumeOn(node.name()) || node.name().equals(guest.destination()))
+                .filter(guest -> guest.mayRunOn(node.name())
+                        || guest.hasNewestVolumeOn(node.name())
+                        || node.name().equals(guest.destination()))
                 .toList();
         List<GuestState> serving = wanted.stream()
                 .filter(guest -> guest.phase() instanceof GuestPhase.Running running
@@ -83,8 +89,11 @@ public final class ServingIsSpared extends Invariant {
         for (GuestState guest : serving) {
             Duration writesFor = silence.plus(state.settings().timing().lease());
             require(
-                    guest.previousCopy().isPresent() || guest.lossAccepted()
-                            || ServiceHistory.targets(state, guest, node, writesFor, ServiceHistory.MOST_LOSS).findAny().isPresent(),
+                    guest.previousCopy().isPresent()
+                            || guest.lossAccepted()
+                            || ServiceHistory.targets(state, guest, node, writesFor, ServiceHistory.MOST_LOSS)
+                                    .findAny()
+                                    .isPresent(),
                     says + ", and " + guest.name() + " serves and has no copy that is new enough");
         }
         if (history.isCalmAt(inputNanos)) {

@@ -65,7 +65,9 @@ public final class StrandedIsMoved extends Invariant {
         }
         judgedAt = now;
         for (GuestState guest : state.guests().values()) {
-            if (guest.isWanted() && guest.phase() instanceof GuestPhase.Running run && isStranded(state, guest, run.runner())) {
+            if (guest.isWanted()
+                    && guest.phase() instanceof GuestPhase.Running run
+                    && isStranded(state, guest, run.runner())) {
                 judge(state, guest, state.node(run.runner().node()));
             } else {
                 dueSince.remove(guest.name());
@@ -87,7 +89,8 @@ public final class StrandedIsMoved extends Invariant {
         }
         long silent = Math.min(history.silence(runner), silence(node));
         return history.hangs(runner)
-                ? !history.isUnprobed(runner) && silent > withDrift(guest.spec().probe().timing().startWithin())
+                ? !history.isUnprobed(runner)
+                        && silent > withDrift(guest.spec().probe().timing().startWithin())
                 : silent > NOTICED;
     }
 
@@ -104,14 +107,17 @@ public final class StrandedIsMoved extends Invariant {
                 OnPromises.whyNotServing(state, guest).isPresent(),
                 guest.name() + " does not serve on " + node.name() + ", and nobody is told");
         List<GuestState> others = state.guests().values().stream()
-                .filter(other -> !other.equals(guest) && (other.mayRunOn(node.name()) || other.hasNewestVolumeOn(node.name())))
+                .filter(other ->
+                        !other.equals(guest) && (other.mayRunOn(node.name()) || other.hasNewestVolumeOn(node.name())))
                 .toList();
         boolean isDue = canMove(state, guest, node, ANY_LOSS)
                 && (others.isEmpty() || silence(node) > withDrift(BESIDE_SERVING))
                 && others.stream().allMatch(other -> canMove(state, other, node, ServiceHistory.MOST_LOSS));
         if (isDue) {
             long since = dueSince.computeIfAbsent(guest.name(), _ -> history.now());
-            require(history.now() - since < NOTICED / 2, guest.name() + " does not serve on " + node.name() + ", and could be moved");
+            require(
+                    history.now() - since < NOTICED / 2,
+                    guest.name() + " does not serve on " + node.name() + ", and could be moved");
         } else {
             dueSince.remove(guest.name());
         }
@@ -119,7 +125,8 @@ public final class StrandedIsMoved extends Invariant {
 
     /** Whether nothing at all stands in the way, on any node that has its data. */
     private boolean canMove(ClusterState state, GuestState guest, NodeState owner, Duration mostLoss) {
-        Duration writesFor = Duration.ofNanos(withDrift(Duration.ofNanos(silence(owner)))).plus(owner.silence());
+        Duration writesFor =
+                Duration.ofNanos(withDrift(Duration.ofNanos(silence(owner)))).plus(owner.silence());
         boolean isPlain = guest.isWanted()
                 && guest.phase() instanceof GuestPhase.Running
                 && !new PlacementModel(state).isBound(guest)
@@ -132,6 +139,8 @@ public final class StrandedIsMoved extends Invariant {
                 && !state.isHalted()
                 && !state.isHeld()
                 && state.coldStart() == null
-                && ServiceHistory.targets(state, guest, owner, writesFor, mostLoss).findAny().isPresent();
+                && ServiceHistory.targets(state, guest, owner, writesFor, mostLoss)
+                        .findAny()
+                        .isPresent();
     }
 }

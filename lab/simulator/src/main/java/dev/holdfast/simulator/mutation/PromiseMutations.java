@@ -31,7 +31,8 @@ final class PromiseMutations {
     }
 
     static Parts lossHidden() {
-        return readingTheGuard(heard -> new HeardGuard(heard.promised(), heard.unheard(), heard.services(), null, null));
+        return readingTheGuard(
+                heard -> new HeardGuard(heard.promised(), heard.unheard(), heard.services(), null, null));
     }
 
     static Parts servingHidden() {
@@ -40,7 +41,8 @@ final class PromiseMutations {
 
     static Parts deadServes() {
         List<Long> anyRun = LongStream.range(0, 100).boxed().toList();
-        return reading(heard -> heard.withGuests(heard.serving() == null ? null : new ServingRuns(anyRun, Duration.ZERO), heard.silent()));
+        return reading(heard -> heard.withGuests(
+                heard.serving() == null ? null : new ServingRuns(anyRun, Duration.ZERO), heard.silent()));
     }
 
     static Parts probesIgnored() {
@@ -66,7 +68,8 @@ final class PromiseMutations {
             }
             Map<String, HeardGuard> heard = new HashMap<>(report.heard());
             heard.replaceAll((_, each) -> misread.apply(each));
-            return beat.with(new GuardReport(heard, report.covered(), report.paths(), report.contact(), report.crashes()));
+            return beat.with(
+                    new GuardReport(heard, report.covered(), report.paths(), report.contact(), report.crashes()));
         });
     }
 }

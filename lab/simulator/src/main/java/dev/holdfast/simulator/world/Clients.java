@@ -89,7 +89,9 @@ final class Clients {
     void check() {
         Life life = machine.life;
         living().forEach((guest, epoch) -> {
-            if (life != null && life.isAtWork() && world.now() - hungSince.getOrDefault(epoch, world.now()) > NOTICED_AFTER) {
+            if (life != null
+                    && life.isAtWork()
+                    && world.now() - hungSince.getOrDefault(epoch, world.now()) > NOTICED_AFTER) {
                 life.run(() -> life.orders.work(guest).health(false));
             }
         });
@@ -105,7 +107,7 @@ final class Clients {
                 answering.add(epoch);
             }
         });
-        world.invariants.guard(
-                new GuardStep.Answering(machine.name, answering, Set.copyOf(hungSince.keySet()), Set.copyOf(unprobed), world.now()));
+        world.invariants.guard(new GuardStep.Answering(
+                machine.name, answering, Set.copyOf(hungSince.keySet()), Set.copyOf(unprobed), world.now()));
     }
 }

@@ -59,7 +59,8 @@ final class GuardConnection implements Beating.PromisingGuard {
         ClusterState state = life.world.committed();
         Duration now = life.machine.clock.witness();
         for (GuestState guest : state.guests().values()) {
-            if (guest.phase() instanceof GuestPhase.Running running && !running.runner().node().equals(life.machine.name)) {
+            if (guest.phase() instanceof GuestPhase.Running running
+                    && !running.runner().node().equals(life.machine.name)) {
                 Runner runner = running.runner();
                 boolean isLive = state.node(runner.node()).isLive();
                 ProbeTiming timing = guest.spec().probe().timing();
@@ -72,7 +73,8 @@ final class GuardConnection implements Beating.PromisingGuard {
                 }
                 probes.put(runner, probe);
                 if (probe.isSilent(timing)) {
-                    silent.computeIfAbsent(runner.node(), _ -> new ArrayList<>()).add(runner.epoch());
+                    silent.computeIfAbsent(runner.node(), _ -> new ArrayList<>())
+                            .add(runner.epoch());
                 }
             }
         }

@@ -111,7 +111,8 @@ public final class GuardProcess {
             case GuardAction.KillGuests kill -> killGuests(Objects.requireNonNull(kill.expiry()));
             case GuardAction.KillServices _, GuardAction.KillRecovery _ -> killServices();
             case GuardAction.SendAsk send -> links.send(send.ask());
-            case GuardAction.SendServing send -> links.send(new GuardInput.ServingTold(machine.name, send.ask(), send.serving()));
+            case GuardAction.SendServing send ->
+                links.send(new GuardInput.ServingTold(machine.name, send.ask(), send.serving()));
             case GuardAction.StopDevice _, GuardAction.AnswerAsk _ -> {}
         }
     }
@@ -218,7 +219,8 @@ public final class GuardProcess {
             world.note(() -> machine + (wasOnPromises ? ": runs on promises" : ": no longer runs on promises"));
         }
         long interval = state.guarded().announcedLease().times().interval().toNanos();
-        List<Long> serving = machine.clients.hasCarrier() ? List.copyOf(guests.living().values()) : List.of();
+        List<Long> serving =
+                machine.clients.hasCarrier() ? List.copyOf(guests.living().values()) : List.of();
         take(new GuardInput.AskDue(machine.clock.witness(), machine.diskHangs() > 0, true, serving));
         in(interval, this::askForPromises);
     }

@@ -47,7 +47,8 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
         machine.ports.cutPath(0, lasts);
         machine.clients.loseCarrier(lasts);
         machine.link.cutFromLog(true, true);
-        List<Machine> others = world.machines.stream().filter(other -> other != machine).toList();
+        List<Machine> others =
+                world.machines.stream().filter(other -> other != machine).toList();
         machine.cutPeers.addAll(others);
         others.forEach(other -> other.cutPeers.add(machine));
         world.in(lasts, () -> {
@@ -58,7 +59,8 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
     }
 
     private Optional<String> someGuest(Machine machine) {
-        List<String> names = machine.guard == null ? List.of() : machine.guard.guests().names();
+        List<String> names =
+                machine.guard == null ? List.of() : machine.guard.guests().names();
         return names.isEmpty() ? Optional.empty() : Optional.of(chance.of(names));
     }
 
@@ -76,7 +78,8 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
         }
         NodeState known = world.committed().node(machine.name);
         boolean isDisarmed = known.isDisarmed()
-                && Disarming.isEndless(machine.guard.state().guarded().announcedLease().length());
+                && Disarming.isEndless(
+                        machine.guard.state().guarded().announcedLease().length());
         long untilDeadline = machine.guard.runsUntil() - world.now();
         if (machine.hasDevice && lasts >= untilDeadline) {
             machine.suspend(lasts);
@@ -85,7 +88,8 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
                 machine.powerOn();
             });
         } else {
-            machine.suspend(Math.max(1, isDisarmed ? lasts : Math.min(lasts, machine.life.coveredUntil() - world.now())));
+            machine.suspend(
+                    Math.max(1, isDisarmed ? lasts : Math.min(lasts, machine.life.coveredUntil() - world.now())));
         }
     }
 

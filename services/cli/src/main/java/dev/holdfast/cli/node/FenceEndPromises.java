@@ -29,6 +29,7 @@ final class FenceEndPromises extends ChangingVerb {
     @Override
     public Integer call() {
         knownNode(node);
-        return ask(change, context -> context.operator().askAsThingsStand(new OperatorCommand.EndPromises(node, force)));
+        return ask(
+                change, context -> context.operator().askAsThingsStand(new OperatorCommand.EndPromises(node, force)));
     }
 }

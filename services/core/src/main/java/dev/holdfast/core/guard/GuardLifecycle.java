@@ -393,8 +393,10 @@ public final class GuardLifecycle {
         ServingRuns serving = session.serving().after(diskHangs ? List.of() : due.serving(), due.clock());
         if (!session.asksPaused()) {
             GuardLease lease = session.announcedLease();
-            Ask ask = lease.ask(session.incarnation(), now, due.clock(), diskHangs ? ServicesState.DISK_HANGS : services.state());
-            if (ask.services() != ServicesState.RUNNING || lease.unacknowledged(now).compareTo(TELLS_AFTER) > 0) {
+            Ask ask = lease.ask(
+                    session.incarnation(), now, due.clock(), diskHangs ? ServicesState.DISK_HANGS : services.state());
+            if (ask.services() != ServicesState.RUNNING
+                    || lease.unacknowledged(now).compareTo(TELLS_AFTER) > 0) {
                 actions.add(new GuardAction.SendServing(ask, serving));
             }
             actions.add(new GuardAction.SendAsk(ask));

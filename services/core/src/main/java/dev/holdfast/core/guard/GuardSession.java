@@ -33,7 +33,8 @@ public record GuardSession(
     public static final long NO_CLIENT = 0;
 
     static GuardSession begun(Incarnation incarnation, long client, Duration now) {
-        return new GuardSession(incarnation, client, ServicesWatch.since(now), null, Duration.ZERO, false, false, ServingRuns.NONE);
+        return new GuardSession(
+                incarnation, client, ServicesWatch.since(now), null, Duration.ZERO, false, false, ServingRuns.NONE);
     }
 
     /** A guard is armed only after the first heartbeat was announced. */

@@ -78,7 +78,8 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
 
     /** The same for the node that runs the guest; empty if the guest does not run, or does not serve. */
     public static Optional<OnPromises> of(ClusterState state, GuestState guest) {
-        return guest.phase() instanceof GuestPhase.Running running && whyNotServing(state, guest).isEmpty()
+        return guest.phase() instanceof GuestPhase.Running running
+                        && whyNotServing(state, guest).isEmpty()
                 ? of(state, state.node(running.runner().node()))
                 : Optional.empty();
     }
@@ -125,7 +126,8 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
                 : ". Unless it is back, " + (hasGuests ? "its guests end and " : "") + "it is fenced within about "
                         + exact(fencedIn);
         return isKept
-                ? Finding.warning(Finding.Area.NODE, node, says + ". They are not replicated" + rest, advice() + "; " + remedy())
+                ? Finding.warning(
+                        Finding.Area.NODE, node, says + ". They are not replicated" + rest, advice() + "; " + remedy())
                 : Finding.warning(Finding.Area.NODE, node, says + fence + rest, advice());
     }
 

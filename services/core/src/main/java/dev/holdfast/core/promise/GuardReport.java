@@ -15,14 +15,19 @@ import java.util.TreeMap;
  * @param crashes how many processes of its node have crashed lately; see {@link CrashCount}
  */
 public record GuardReport(
-        Map<String, HeardGuard> heard, boolean covered, Map<String, PeerPaths> paths, GuardContact contact, int crashes) {
+        Map<String, HeardGuard> heard,
+        boolean covered,
+        Map<String, PeerPaths> paths,
+        GuardContact contact,
+        int crashes) {
     public GuardReport {
         heard = Sorted.map(heard);
         paths = Sorted.map(paths);
     }
 
     /** As the guard itself gives it. */
-    public GuardReport(Map<String, HeardGuard> heard, boolean covered, Map<String, PeerPaths> paths, GuardContact contact) {
+    public GuardReport(
+            Map<String, HeardGuard> heard, boolean covered, Map<String, PeerPaths> paths, GuardContact contact) {
         this(heard, covered, paths, contact, 0);
     }
 
@@ -33,7 +38,8 @@ public record GuardReport(
      */
     public GuardReport with(Map<String, List<Long>> silent, int crashed) {
         Map<String, HeardGuard> probed = new TreeMap<>(heard);
-        silent.forEach((node, epochs) -> probed.computeIfPresent(node, (_, guard) -> guard.withGuests(guard.serving(), epochs)));
+        silent.forEach((node, epochs) ->
+                probed.computeIfPresent(node, (_, guard) -> guard.withGuests(guard.serving(), epochs)));
         return new GuardReport(probed, covered, paths, contact, crashed);
     }
 

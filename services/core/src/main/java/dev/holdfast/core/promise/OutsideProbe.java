@@ -54,6 +54,7 @@ public record OutsideProbe(
         return isReachable
                 && failingSince != null
                 && probedAt != null
-                && probedAt.minus(failingSince).compareTo(Collections.max(List.of(timing.startWithin(), failures))) >= 0;
+                && probedAt.minus(failingSince).compareTo(Collections.max(List.of(timing.startWithin(), failures)))
+                        >= 0;
     }
 }

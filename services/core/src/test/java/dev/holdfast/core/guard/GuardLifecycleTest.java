@@ -9,9 +9,11 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GuardLease;
+import dev.holdfast.core.promise.HeardGuard;
 import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,7 +272,7 @@ class GuardLifecycleTest {
         take(new GuardInput.Disconnected(CLIENT));
 
         assertThat(take(new GuardInput.AskDue(now, true, false, List.of())))
-                .singleElement()
+                .last()
                 .isInstanceOfSatisfying(
                         GuardAction.SendAsk.class,
                         send -> assertThat(send.ask().services()).isEqualTo(ServicesState.DISK_HANGS));
@@ -398,5 +400,48 @@ class GuardLifecycleTest {
                                 .contains(cause));
         assertThat(state.phase()).isInstanceOf(GuardPhase.Killing.class);
         assertThat(state.denialOfStart(FIRST, now)).isPresent();
+    }
+
+    @Test
+    void aGuardSaysWhichGuestsServeOnlyWhileHeartbeatsAreMissing() {
+        take(new GuardInput.GuestsDead());
+        begin(FIRST);
+        take(arming(FIRST));
+        assertThat(take(new GuardInput.AskDue(Duration.ofSeconds(5), false, true, List.of(7L))))
+                .doesNotHaveAnyElementsOfTypes(GuardAction.SendServing.class);
+
+        pass(1);
+
+        assertThat(servingAfter(new GuardInput.AskDue(Duration.ofSeconds(6), false, true, List.of(7L))))
+                .isEqualTo(new ServingRuns(List.of(7L), Duration.ofSeconds(5)));
+        take(new GuardInput.Disconnected(CLIENT));
+        assertThat(servingAfter(new GuardInput.AskDue(Duration.ofSeconds(7), true, false, List.of(7L))))
+                .as("while a disk hangs")
+                .isEqualTo(new ServingRuns(List.of(), Duration.ofSeconds(7)));
+    }
+
+    private ServingRuns servingAfter(GuardInput input) {
+        return take(input).stream()
+                .filter(GuardAction.SendServing.class::isInstance)
+                .map(action -> ((GuardAction.SendServing) action).serving())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void whatAnotherGuardSaysOfItsGuestsCountsUntilItsNodeSendsHeartbeatsAgain() {
+        ServingRuns runs = new ServingRuns(List.of(7L), Duration.ZERO);
+        take(new GuardInput.ServingTold("b", askAt(0, ServicesState.RESTARTING), runs));
+
+        take(new GuardInput.Asked("b", askAt(30, ServicesState.RESTARTING)));
+        assertThat(state.given().view(now)).extractingByKey("b").extracting(HeardGuard::serving).isEqualTo(runs);
+
+        take(new GuardInput.Asked("b", askAt(31, ServicesState.RUNNING)));
+        assertThat(state.given().view(now)).extractingByKey("b").extracting(HeardGuard::serving).isNull();
+    }
+
+    private static Ask askAt(int second, ServicesState services) {
+        Duration time = Duration.ofSeconds(second);
+        return new Ask(FIRST, time, TIMES.span(), TIMES.duration(), time, services, false);
     }
 }

@@ -48,7 +48,8 @@ public record Datagram(Kind kind, int path, Ask ask, ServingRuns serving) {
 
     /** @param sender the id of the sending guard's key */
     ByteBuffer write(long sender, Mac mac) {
-        int size = BYTES + (serving == null ? 0 : Long.BYTES * (1 + serving.epochs().size()));
+        int size = BYTES
+                + (serving == null ? 0 : Long.BYTES * (1 + serving.epochs().size()));
         ByteBuffer bytes = ByteBuffer.allocate(size).putLong(sender).put(VERSION);
         bytes.put((byte) kind.ordinal()).put((byte) path);
         bytes.put((byte) (ask.services().ordinal() | (ask.withoutLog() ? WITHOUT_LOG : 0)));
@@ -64,7 +65,9 @@ public record Datagram(Kind kind, int path, Ask ask, ServingRuns serving) {
     }
 
     static boolean hasValidSize(ByteBuffer bytes) {
-        return bytes.remaining() >= BYTES && bytes.remaining() <= MOST_BYTES && (bytes.remaining() - BYTES) % Long.BYTES == 0;
+        return bytes.remaining() >= BYTES
+                && bytes.remaining() <= MOST_BYTES
+                && (bytes.remaining() - BYTES) % Long.BYTES == 0;
     }
 
     /** The id of the key that a datagram of the right size claims. */

@@ -94,11 +94,13 @@ final class PeerKeys {
     }
 
     private static boolean isNew(Peer peer, Datagram datagram) {
-        int series = datagram.path() + Datagram.MOST_PATHS * switch (datagram.kind()) {
-            case ASK -> 0;
-            case YES, NO -> 1;
-            case SERVING -> 2;
-        };
+        int series = datagram.path()
+                + Datagram.MOST_PATHS
+                        * switch (datagram.kind()) {
+                            case ASK -> 0;
+                            case YES, NO -> 1;
+                            case SERVING -> 2;
+                        };
         Duration newest = peer.newest().get(series);
         if (newest != null && newest.compareTo(datagram.ask().sentAt()) >= 0) {
             return false;

@@ -72,7 +72,9 @@ final class PromiseCodec {
         // At the end, because a guard of release 0.4 sends none of it.
         report.heard().forEach((node, guard) -> {
             if (guard.serving() != null) {
-                out.text(node).duration(guard.serving().since()).number(guard.serving().epochs().size());
+                out.text(node)
+                        .duration(guard.serving().since())
+                        .number(guard.serving().epochs().size());
                 guard.serving().epochs().forEach(epoch -> out.number(epoch.longValue()));
             }
         });

@@ -76,7 +76,8 @@ final class CarrierWatch {
     Set<String> withoutCarrier(List<HostInterface> all) {
         Set<String> names = new HashSet<>();
         for (HostInterface each : all) {
-            if (each.addresses().stream().anyMatch(address -> address.startsWith(nodeAddress + "/")) && !each.names().isEmpty()) {
+            if (each.addresses().stream().anyMatch(address -> address.startsWith(nodeAddress + "/"))
+                    && !each.names().isEmpty()) {
                 nodeInterface = each.names().getFirst();
             }
             if (!each.carrier().isPresent()) {

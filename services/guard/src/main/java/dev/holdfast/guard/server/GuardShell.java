@@ -172,7 +172,8 @@ final class GuardShell {
                 parts.exchange().saveHeard(heard());
             }
         } else if (arrival.datagram().serving() != null) {
-            take(new GuardInput.ServingTold(arrival.node(), arrival.ask(), arrival.datagram().serving()));
+            take(new GuardInput.ServingTold(
+                    arrival.node(), arrival.ask(), arrival.datagram().serving()));
         } else if (arrival.isYes()) {
             take(new GuardInput.Promised(arrival.node(), arrival.ask()));
         }
@@ -199,7 +200,11 @@ final class GuardShell {
         nextAsk = now.plus(state.guarded().announcedLease().times().interval());
         Duration clock = WitnessClock.startingAt(presence.present().clockOrigin(), parts.machine())
                 .now();
-        take(new GuardInput.AskDue(clock, disks.hangs(), services.hasRecovery(), carriers.serving(parts.guests().living())));
+        take(new GuardInput.AskDue(
+                clock,
+                disks.hangs(),
+                services.hasRecovery(),
+                carriers.serving(parts.guests().living())));
         if (state.isGuarding()) {
             disks.servicesAre(state.guarded().services().state());
         }

@@ -37,7 +37,8 @@ final class HungStart {
      * @param isAwaited whether the guard is armed, and has no services
      * @param node the node's process; null while none runs
      */
-    HungStart(Path runFolder, BooleanSupplier isAwaited, Supplier<@Nullable ProcessIdentity> node, Consumer<String> log) {
+    HungStart(
+            Path runFolder, BooleanSupplier isAwaited, Supplier<@Nullable ProcessIdentity> node, Consumer<String> log) {
         this.runFolder = runFolder;
         this.isAwaited = isAwaited;
         this.node = node;
@@ -57,10 +58,13 @@ final class HungStart {
         ProcessIdentity process = node.get();
         if (!isAwaited.getAsBoolean()) {
             timeout = StartTimeout.idle(now);
-        } else if (process == null || !process.equals(watched) || LiveAddress.read(runFolder).map(HungStart::answers).orElse(true)) {
+        } else if (process == null
+                || !process.equals(watched)
+                || LiveAddress.read(runFolder).map(HungStart::answers).orElse(true)) {
             timeout = timeout.renewed(now);
         } else if (timeout.isOver(now)) {
-            log.accept("the node's process (" + process + ") has not answered for " + timeout.length().toSeconds() + " s: killing it");
+            log.accept("the node's process (" + process + ") has not answered for "
+                    + timeout.length().toSeconds() + " s: killing it");
             process.kill();
             timeout = timeout.afterKill(now);
         }

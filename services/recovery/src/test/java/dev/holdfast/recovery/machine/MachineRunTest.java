@@ -269,7 +269,8 @@ class MachineRunTest {
                 .build();
         Placeholders values = new Placeholders("shop", "/", ADDRESS, port, "a", 1, "java", "lib");
         GuestSpec probed = spec().with(GuestSpec::probe, ProbeSpec.Http.builder().set(ProbeSpec.Http::timing, timing).build());
-        return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), pauses, NodeSigns.ofMachine(() -> false), run, news::add);
+        return new ProbeLoop("shop", new PresentProbe(probed, values, sockets, Optional::empty), () -> false, pauses,
+                NodeSigns.ofMachine(() -> false), run, news::add);
     }
 
     private ProbeNews next() throws InterruptedException {

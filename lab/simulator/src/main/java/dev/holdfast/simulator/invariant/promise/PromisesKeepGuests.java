@@ -141,8 +141,8 @@ public final class PromisesKeepGuests extends Invariant {
     @Override
     public void decided(Decision decision, ClusterState before, ClusterState after, long inputNanos) {
         switch (decision.event()) {
-            case NodeEvent.PromisesEnded ended when isByTime(ended, after) ->
-                requireDue(decision, of(ended.node(), ended.incarnation()), inputNanos);
+            case NodeEvent.PromisesEnded ended
+            when isByTime(ended, after) -> requireDue(decision, of(ended.node(), ended.incarnation()), inputNanos);
             case FenceEvent.FenceNode order
             when order.purpose() == CutPurpose.FAILURE && !isGivenUp(after, order.node()) ->
                 requireUnheard(decision, of(order.node(), order.incarnation()), inputNanos);
@@ -152,7 +152,9 @@ public final class PromisesKeepGuests extends Invariant {
 
     /** Since rules 5, {@code ServingIsSpared} judges the end for a node with guests. */
     private static boolean isByTime(NodeEvent.PromisesEnded ended, ClusterState state) {
-        return !ended.byHand() && (!state.hasRules(RulesVersion.V5) || state.guestsOn(ended.node()).isEmpty());
+        return !ended.byHand()
+                && (!state.hasRules(RulesVersion.V5)
+                        || state.guestsOn(ended.node()).isEmpty());
     }
 
     /** Whether the node has lost its promises, and its guard says that no guest serves. */
@@ -160,8 +162,12 @@ public final class PromisesKeepGuests extends Invariant {
         return state.hasRules(RulesVersion.V5)
                 && state.node(node).promisesEnded()
                 && state.nodes().values().stream()
-                        .map(witness -> witness.guard() == null ? null : witness.guard().heard().get(node))
-                        .anyMatch(heard -> heard != null && heard.serving() != null && heard.serving().epochs().isEmpty());
+                        .map(witness -> witness.guard() == null
+                                ? null
+                                : witness.guard().heard().get(node))
+                        .anyMatch(heard -> heard != null
+                                && heard.serving() != null
+                                && heard.serving().epochs().isEmpty());
     }
 
     /** {@link EvidenceSuffices} checks that the evidence is true. */

@@ -235,7 +235,8 @@ final class AlertWords {
                     "It has been silent several times in the last minutes. See logs/node.log on " + node.name() + ".");
         }
         if (promised.get().isKept()) {
-            lines.add("Its guests run on, and are not replicated. If it cannot be repaired soon: " + promised.get().remedy() + ".");
+            lines.add("Its guests run on, and are not replicated. If it cannot be repaired soon: "
+                    + promised.get().remedy() + ".");
         }
         Duration fencedIn = promised.get().fencedIn();
         if (fencedIn != null) {

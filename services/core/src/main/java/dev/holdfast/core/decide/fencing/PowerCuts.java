@@ -249,8 +249,8 @@ final class PowerCuts {
         long rounds = Math.max(
                 settings.suspectRounds(),
                 Math.ceilDiv(patience.toNanos(), settings.timing().beat().toNanos()));
-        Predicate<NodeState> hearsNoGuard =
-                witness -> PromiseRules.hasNotHeard(witness, node.name(), patience) || GuestService.isCutOff(state, node);
+        Predicate<NodeState> hearsNoGuard = witness ->
+                PromiseRules.hasNotHeard(witness, node.name(), patience) || GuestService.isCutOff(state, node);
         return Testimony.missedBy(state, node, rounds) >= Majority.WITNESSES
                 && Testimony.provenBy(state, node, patience, hearsNoGuard) >= Majority.WITNESSES;
     }

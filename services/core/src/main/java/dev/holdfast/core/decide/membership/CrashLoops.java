@@ -35,7 +35,11 @@ public final class CrashLoops {
                         && (other.unstable() || crashes(other) >= CrashCount.LOOP));
         String window = DurationText.of(CrashCount.WINDOW);
         if (!node.unstable() && !othersCrashToo) {
-            decide(turn, node, true, Reason.of("crash-loop", "its process has crashed %s times within %s", crashes(node), window));
+            decide(
+                    turn,
+                    node,
+                    true,
+                    Reason.of("crash-loop", "its process has crashed %s times within %s", crashes(node), window));
         } else if (node.unstable() && othersCrashToo) {
             decide(turn, node, false, Reason.of("others-crash-too", "the processes of other nodes crash too"));
         } else if (node.unstable() && crashes(node) == 0) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -75,15 +76,15 @@ public enum GuestService {
         state.unsettledGuests().stream()
                 .map(state.guests()::get)
                 .filter(guest -> guest.runners().isEmpty())
-                .filter(guest -> guest.hasNewestVolumeOn(node.name()) || node.name().equals(guest.destination()))
+                .filter(guest ->
+                        guest.hasNewestVolumeOn(node.name()) || node.name().equals(guest.destination()))
                 .forEach(guest -> all.put(guest.name(), of(state, node, guest)));
         all.values().removeIf(NOT_NEEDED::equals);
         return all;
     }
 
     public static GuestService of(ClusterState state, NodeState node, GuestState guest) {
-        boolean isIgnored = guest.requested() == RequestedState.IGNORED && guest.mayRunOn(node.name());
-        if (!(guest.isWanted() || isIgnored) || guest.isPassiveOn(node.name())) {
+        if (!isNeeded(guest, node.name())) {
             return NOT_NEEDED;
         }
         ServicesState services = PromiseRules.servicesOf(state, node).orElse(ServicesState.RUNNING);
@@ -107,6 +108,11 @@ public enum GuestService {
         return ofMirror(state, node, guest, services).orElse(serving == null && isOverdue ? UNKNOWN : SERVES);
     }
 
+    private static boolean isNeeded(GuestState guest, String node) {
+        boolean isIgnored = guest.requested() == RequestedState.IGNORED && guest.mayRunOn(node);
+        return (guest.isWanted() || isIgnored) && !guest.isPassiveOn(node);
+    }
+
     /** Null unless a run of it may be serving. */
     private static @Nullable Runner activeRun(GuestState guest) {
         return switch (guest.phase()) {
@@ -122,7 +128,7 @@ public enum GuestService {
     }
 
     private static boolean isSilent(ClusterState state, NodeState node, GuestState guest, Runner runner) {
-        long witnesses = PromiseRules.heard(state, node)
+        long witnesses = reports(state, node)
                 .filter(heard -> heard.silent().contains(runner.epoch()))
                 .count();
         return witnesses >= Majority.WITNESSES && guest.supervised().maintenance() == null;
@@ -141,7 +147,8 @@ public enum GuestService {
         }
         boolean isAlone = state.guestsOn(node.name()).stream().allMatch(GuestService::hasMirror);
         return Optional.of(WRITES_WAIT)
-                .filter(_ -> PromiseRules.isSilentFor(state, node, isAlone ? PromiseRules.WITHOUT_SERVICES : BESIDE_OTHERS));
+                .filter(_ ->
+                        PromiseRules.isSilentFor(state, node, isAlone ? PromiseRules.WITHOUT_SERVICES : BESIDE_OTHERS));
     }
 
     private static boolean hasMirror(GuestState guest) {
@@ -151,12 +158,16 @@ public enum GuestService {
                 && guest.lastWriter().epoch() == guest.mirror().epoch();
     }
 
-    /** The newest word of the node's guard on its guests, also if that guard is no longer heard. */
-    public static Optional<ServingRuns> servingRuns(ClusterState state, NodeState node) {
+    private static Stream<HeardGuard> reports(ClusterState state, NodeState node) {
         return state.nodes().values().stream()
                 .filter(NodeState::isLive)
-                .map(witness -> PromiseRules.heardBy(witness, node.name()))
-                .filter(heard -> heard != null && heard.serving() != null)
+                .flatMap(witness -> Stream.ofNullable(PromiseRules.heardBy(witness, node.name())));
+    }
+
+    /** The newest word of the node's guard on its guests, also if that guard is no longer heard. */
+    public static Optional<ServingRuns> servingRuns(ClusterState state, NodeState node) {
+        return reports(state, node)
+                .filter(heard -> heard.serving() != null)
                 .map(HeardGuard::serving)
                 .max(Comparator.comparing(ServingRuns::since));
     }
@@ -168,7 +179,8 @@ public enum GuestService {
     public static Duration wroteUntil(ClusterState state, NodeState node, Runner runner, Duration heardUntil) {
         return servingRuns(state, node)
                 .filter(serving -> state.hasRules(RulesVersion.V5) && !serving.has(runner.epoch()))
-                .map(serving -> Collections.max(List.of(node.sentAt(), serving.since(), heardUntil.minus(node.silence()))))
+                .map(serving ->
+                        Collections.max(List.of(node.sentAt(), serving.since(), heardUntil.minus(node.silence()))))
                 .filter(until -> until.compareTo(heardUntil) < 0)
                 .orElse(heardUntil);
     }
@@ -178,6 +190,8 @@ public enum GuestService {
         return state.hasRules(RulesVersion.V5)
                 && node.promisesEnded()
                 && PromiseRules.servicesOf(state, node).equals(Optional.of(ServicesState.RUNNING))
-                && servingRuns(state, node).filter(serving -> serving.epochs().isEmpty()).isPresent();
+                && servingRuns(state, node)
+                        .filter(serving -> serving.epochs().isEmpty())
+                        .isPresent();
     }
 }

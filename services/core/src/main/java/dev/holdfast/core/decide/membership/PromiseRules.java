@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the decision maker reads from the promises in heartbeats (rules V5 and V7). */
 public final class PromiseRules {
@@ -89,12 +88,9 @@ public final class PromiseRules {
 
     /** What the node's guard says of its services; empty if no live voter hears it. */
     public static Optional<ServicesState> servicesOf(ClusterState state, NodeState node) {
-        return heard(state, node).map(HeardGuard::services).max(Comparator.naturalOrder());
-    }
-
-    /** What the live voters that hear the node's guard say of it. */
-    static Stream<HeardGuard> heard(ClusterState state, NodeState node) {
-        return hearing(state, node.name()).stream().map(witness -> heardBy(witness, node.name()));
+        return hearing(state, node.name()).stream()
+                .map(witness -> heardBy(witness, node.name()).services())
+                .max(Comparator.naturalOrder());
     }
 
     /** Whether K witnesses have missed the node for so long on a moving log. A stall of the log counts as nothing. */

@@ -39,12 +39,14 @@ final class FailoverTrial {
     /** @param runsFor how much longer the node's guests would run */
     FailoverTrial(Turn turn, NodeState silent, Duration runsFor) {
         ClusterState state = turn.state();
-        Duration now = Collections.max(
-                List.of(PromiseRules.lastHeardAt(state, silent), silent.sentAt().plus(OnPromises.silence(state, silent))));
+        Duration now = Collections.max(List.of(
+                PromiseRules.lastHeardAt(state, silent), silent.sentAt().plus(OnPromises.silence(state, silent))));
         Turn trial = new Turn(Fencing.supposed(turn, silent, now.plus(runsFor)), turn.input());
         for (String name : Agenda.of(trial.state())) {
             int steps = 0;
-            while (steps < STEPS && trial.state().guests().get(name) instanceof GuestState guest && NextStep.take(trial, guest)) {
+            while (steps < STEPS
+                    && trial.state().guests().get(name) instanceof GuestState guest
+                    && NextStep.take(trial, guest)) {
                 steps++;
             }
         }
@@ -72,14 +74,16 @@ final class FailoverTrial {
             return Optional.empty();
         }
         boolean hasRequired = !seen.add(name)
-                || guest.spec().requires().stream().allMatch(required -> target(required, seen).isPresent());
+                || guest.spec().requires().stream()
+                        .allMatch(required -> target(required, seen).isPresent());
         String target = switch (guest.phase()) {
             case GuestPhase.Running running -> running.runner().node();
             case GuestPhase.Starting starting -> starting.runner().node();
             default -> guest.destination();
         };
         return Optional.ofNullable(target)
-                .filter(other -> hasRequired && !other.equals(node) && after.node(other).isLive())
+                .filter(other ->
+                        hasRequired && !other.equals(node) && after.node(other).isLive())
                 .filter(other -> guest.mayRunOn(other) || ReadinessRules.lack(after, guest, other) == null);
     }
 
@@ -95,12 +99,22 @@ final class FailoverTrial {
             GuestState guest = after.guests().get(name);
             return guest == null || guest.waiting() == null
                     ? Reason.of("would-not-start", "%s would not start by itself", name)
-                    : Reason.of("would-wait", "%s would wait (%s)", name, guest.waiting().reason());
+                    : Reason.of(
+                            "would-wait",
+                            "%s would wait (%s)",
+                            name,
+                            guest.waiting().reason());
         }
         return loss(name)
                 .map(loss -> loss.isZero()
                         ? Reason.of("restarts-whole", "%s restarts on %s and loses nothing", name, target)
-                        : Reason.of("restarts-with-loss", "%s restarts on %s and loses up to %s s", name, target, loss.toSeconds() + 1))
-                .orElseGet(() -> Reason.of("restarts-unknown", "%s restarts on %s and loses an unknown time", name, target));
+                        : Reason.of(
+                                "restarts-with-loss",
+                                "%s restarts on %s and loses up to %s s",
+                                name,
+                                target,
+                                loss.toSeconds() + 1))
+                .orElseGet(() ->
+                        Reason.of("restarts-unknown", "%s restarts on %s and loses an unknown time", name, target));
     }
 }

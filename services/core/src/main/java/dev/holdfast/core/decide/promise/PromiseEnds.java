@@ -53,7 +53,8 @@ public final class PromiseEnds {
 
     public static void run(Turn turn) {
         for (NodeState node : turn.state().nodes().values()) {
-            boolean isSilent = !node.isLive() && node.liveness() != Liveness.ABSENT && node.liveness() != Liveness.FENCED;
+            boolean isSilent =
+                    !node.isLive() && node.liveness() != Liveness.ABSENT && node.liveness() != Liveness.FENCED;
             if (isSilent && !isDisarmed(turn.state(), node) && !node.endedByHand()) {
                 judge(turn, node);
             }
@@ -76,7 +77,8 @@ public final class PromiseEnds {
                             Testimony.of(state, node),
                             reason,
                             text -> new NodeEvent.PromisesEnded(node.name(), node.incarnation(), text, false)));
-        } else if (state.hasRules(RulesVersion.V5) && reasonToEnd(turn, node, Duration.ZERO).isEmpty()) {
+        } else if (state.hasRules(RulesVersion.V5)
+                && reasonToEnd(turn, node, Duration.ZERO).isEmpty()) {
             turn.decide(Rule.PROMISES, new NodeEvent.PromisesRestored(node.name(), node.incarnation()));
         }
     }
@@ -122,13 +124,15 @@ public final class PromiseEnds {
 
     private static boolean survives(FailoverTrial trial, String guest) {
         return trial.target(guest).isPresent()
-                && trial.loss(guest).filter(loss -> loss.compareTo(MOST_LOSS) <= 0).isPresent();
+                && trial.loss(guest)
+                        .filter(loss -> loss.compareTo(MOST_LOSS) <= 0)
+                        .isPresent();
     }
 
     /** A witness that has fallen silent itself never releases the node. With three voters nobody is left to suspect it. */
     private static boolean canBeFenced(ClusterState state, NodeState node) {
-        Predicate<NodeState> stillWrites = witness ->
-                witness.isLive() && Testimony.missedBy(state, witness, state.settings().suspectRounds()) == 0;
+        Predicate<NodeState> stillWrites = witness -> witness.isLive()
+                && Testimony.missedBy(state, witness, state.settings().suspectRounds()) == 0;
         return Testimony.provenBy(state, node, Duration.ZERO, stillWrites) >= Majority.WITNESSES;
     }
 
@@ -160,22 +164,34 @@ public final class PromiseEnds {
                 "%s gets no more promises, and is fenced in about %s s unless it sends a heartbeat first. Then %s",
                 node.name(),
                 Silence.untilFenced(state, node).toSeconds() + 1,
-                guests.isEmpty() ? Reason.of("no-guest-ends", "no guest ends") : outcomes(trial, List.copyOf(guests.keySet()))));
+                guests.isEmpty()
+                        ? Reason.of("no-guest-ends", "no guest ends")
+                        : outcomes(trial, List.copyOf(guests.keySet()))));
     }
 
     private static Optional<Reason> refusalByHand(ClusterState state, NodeState node) {
         if (!state.hasRules(RulesVersion.V5)) {
-            return Optional.of(Reason.of("promises-end-by-time", "until 'schemas register' is run, promises end by themselves"));
+            return Optional.of(
+                    Reason.of("promises-end-by-time", "until 'schemas register' is run, promises end by themselves"));
         }
-        if (node.liveness() != Liveness.SUSPECT || PromiseRules.hearing(state, node.name()).isEmpty()) {
-            return Optional.of(Reason.of("not-on-promises", "%s does not run on promises: it is %s", node.name(), node.liveness().word()));
+        if (node.liveness() != Liveness.SUSPECT
+                || PromiseRules.hearing(state, node.name()).isEmpty()) {
+            return Optional.of(Reason.of(
+                    "not-on-promises",
+                    "%s does not run on promises: it is %s",
+                    node.name(),
+                    node.liveness().word()));
         }
         if (isDisarmed(state, node)) {
-            return Optional.of(Reason.of("needs-no-promises", "%s is disarmed, so its guests run without promises", node.name()));
+            return Optional.of(
+                    Reason.of("needs-no-promises", "%s is disarmed, so its guests run without promises", node.name()));
         }
         return canBeFenced(state, node)
                 ? Optional.empty()
-                : Optional.of(Reason.of("too-few-witnesses", "too few voters are left to fence %s; bring them back first", node.name()));
+                : Optional.of(Reason.of(
+                        "too-few-witnesses",
+                        "too few voters are left to fence %s; bring them back first",
+                        node.name()));
     }
 
     /** Those that would wait stand first. */

@@ -141,7 +141,9 @@ public final class SeenRule {
         }
         boolean hasSent =
                 node.incarnation().equals(seen.incarnation()) && node.sentAt().compareTo(seen.sentAt()) > 0;
-        return hasSent && (request instanceof OperatorCommand.ConfirmOff || request instanceof OperatorCommand.EndPromises)
+        return hasSent
+                        && (request instanceof OperatorCommand.ConfirmOff
+                                || request instanceof OperatorCommand.EndPromises)
                 ? Reason.of(
                         "heartbeat-since",
                         "%s has sent a heartbeat since you looked, so it was not off; it is %s now",

@@ -41,7 +41,8 @@ final class SupposedPromises {
             Duration since = Collections.max(List.of(guard.unheard(), refusedFor(beat, recorded.node(node))));
             boolean holds = since.compareTo(lasts) < 0;
             boolean promised = longer < 0 ? guard.promised() && holds : guard.promised() || holds && since.isPositive();
-            return new HeardGuard(promised, guard.unheard(), guard.services(), guard.incarnation(), guard.clock()).withGuests(guard.serving(), guard.silent());
+            return new HeardGuard(promised, guard.unheard(), guard.services(), guard.incarnation(), guard.clock())
+                    .withGuests(guard.serving(), guard.silent());
         });
         return new GuardReport(heard, report.covered(), report.paths(), report.contact(), report.crashes());
     }

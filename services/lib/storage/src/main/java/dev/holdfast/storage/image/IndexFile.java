@@ -47,7 +47,8 @@ record IndexFile(Path path) {
 
     private static Optional<Page> readDirect(Path copy, Pace pace) throws IOException {
         try (DirectFile file = DirectFile.open(copy, pace)) {
-            return file.read(0).flatMap(bytes -> Page.decode(DirectFile.copyOf(bytes).array()));
+            return file.read(0)
+                    .flatMap(bytes -> Page.decode(DirectFile.copyOf(bytes).array()));
         }
     }
 

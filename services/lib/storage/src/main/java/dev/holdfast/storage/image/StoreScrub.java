@@ -88,7 +88,11 @@ public final class StoreScrub {
         } catch (InterruptedIOException ended) {
             throw ended;
         } catch (IOException failed) {
-            LOG.warn("{}: the index {} has only one sound copy: {}", layout.guest(), index.path(), Failure.describe(failed));
+            LOG.warn(
+                    "{}: the index {} has only one sound copy: {}",
+                    layout.guest(),
+                    index.path(),
+                    Failure.describe(failed));
         }
     }
 
@@ -137,8 +141,9 @@ public final class StoreScrub {
         PageFolder folder = store.folder(disk, page);
         Optional<Path> ofStandby = Standby.pageIn(layout, disk, page).map(folder::index);
         for (Path file : folder.indexes()) {
-            Optional<Page> other =
-                    new IndexFile(file).readDirect(Pace.NONE).filter(each -> each.version(block) == index.version(block));
+            Optional<Page> other = new IndexFile(file)
+                    .readDirect(Pace.NONE)
+                    .filter(each -> each.version(block) == index.version(block));
             if (other.isEmpty()) {
                 continue;
             }

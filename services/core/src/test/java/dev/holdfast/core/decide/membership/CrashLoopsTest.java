@@ -1,0 +1,73 @@
+package dev.holdfast.core.decide.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.state.NodeState;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Rule V8. */
+@NullMarked
+class CrashLoopsTest {
+
+    private final Cluster cluster = Cluster.withDbOnA();
+
+    @BeforeEach
+    void raiseRules() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "ann"));
+    }
+
+    private void reportCrashes(String node, int crashes) {
+        cluster.machine(node).guard = new GuardReport(Map.of(), true, Map.of(), null, crashes);
+        cluster.beatsFor(Duration.ofSeconds(1));
+    }
+
+    private String headline() {
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO)).headline();
+    }
+
+    @Test
+    void theFourthCrashMovesTheGuestsAwayWithoutLoss() {
+        reportCrashes("a", 3);
+        assertThat(cluster.events(GuestEvent.MoveBegun.class)).isEmpty();
+
+        reportCrashes("a", 4);
+        cluster.orders.carryOutAll();
+
+        assertThat(cluster.startedOn()).isNotEqualTo("a");
+        assertThat(cluster.last(GuestEvent.PromoteReplica.class).dataLoss()).isZero();
+        assertThat(headline()).contains("The process of node a has crashed again and again, so it takes no guests");
+    }
+
+    @Test
+    void theNodeTakesGuestsAgainWhenNoCrashCountsAnyMore() {
+        reportCrashes("b", 4);
+        reportCrashes("b", 1);
+        assertThat(cluster.node("b").takesGuests()).isFalse();
+
+        reportCrashes("b", 0);
+
+        assertThat(cluster.node("b").takesGuests()).isTrue();
+    }
+
+    @Test
+    void ifSeveralNodesCrashNoneIsClosedAndAPersonIsTold() {
+        reportCrashes("b", 4);
+
+        reportCrashes("c", 4);
+        reportCrashes("a", 4);
+
+        assertThat(cluster.state().nodes().values()).allMatch(NodeState::takesGuests);
+        assertThat(cluster.events(GuestEvent.MoveBegun.class)).isEmpty();
+        assertThat(headline()).contains("has crashed again and again");
+    }
+}

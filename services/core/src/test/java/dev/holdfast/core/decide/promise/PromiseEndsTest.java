@@ -1,0 +1,383 @@
+package dev.holdfast.core.decide.promise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.decide.Devices;
+import dev.holdfast.core.decide.Guests;
+import dev.holdfast.core.decide.Machine;
+import dev.holdfast.core.decide.MirroredCluster;
+import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.event.ClusterEvent.CommandAnswered;
+import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.event.GuestEvent.PromoteReplica;
+import dev.holdfast.core.event.NodeEvent.PromisesEnded;
+import dev.holdfast.core.event.NodeEvent.PromisesRestored;
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.health.ClusterHealth;
+import dev.holdfast.core.health.Finding;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.promise.Ask;
+import dev.holdfast.core.promise.GivenPromises;
+import dev.holdfast.core.promise.GuardReport;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
+import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Rule V7. Node a is silent, and the guards of b and c are played by the product's own {@link GivenPromises}. */
+@NullMarked
+class PromiseEndsTest {
+
+    private static final Duration T = Cluster.TIMING.silenceUntilFenced();
+
+    private Cluster cluster = withRules(Cluster.ofThree());
+    private final Map<String, GivenPromises> guards = new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
+    private final Set<String> notServing = new HashSet<>();
+    private final Map<String, String> silentTo = new HashMap<>();
+    private ServicesState services = ServicesState.RESTARTING;
+    private ServingRuns serving = ServingRuns.NONE;
+    private Duration lastPromise = Duration.ZERO;
+    private boolean isGuardOld;
+
+    private static Cluster withRules(Cluster cluster) {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "ann"));
+        return cluster;
+    }
+
+    private void runOnA(String name, @Nullable Duration maxDataLoss, String... replicas) {
+        cluster.declare(Guests.namedOn(name, "a").with(GuestSpec::maxDataLoss, maxDataLoss));
+        cluster.orders.carryOutAll();
+        if (replicas.length > 0) {
+            cluster.replicated(name, replicas);
+        }
+    }
+
+    private void runMirroredOnA() {
+        cluster = withRules(MirroredCluster.withDisk(MirroredCluster.SMALL, Guests.PATIENT));
+    }
+
+    private long epochOf(String guest) {
+        return cluster.guest(guest).lastWriter().epoch();
+    }
+
+    /** The guard of a asks for so long, or until its lease is over. */
+    private void pass(int seconds) {
+        cluster.crash("a");
+        Duration end = cluster.world().plusSeconds(seconds);
+        while (cluster.world().compareTo(end) < 0) {
+            Duration clock = cluster.machine("a").clock(cluster.world());
+            serving = serving.after(
+                    cluster.state().guestsOn("a").stream().map(GuestState::name).filter(name -> !notServing.contains(name)).map(this::epochOf).toList(),
+                    clock);
+            PromiseTimes times = PromiseTimes.of(Cluster.TIMING);
+            Ask ask = new Ask(cluster.machine("a").incarnation, cluster.world(), times.span(), times.duration(), clock, services, true);
+            guards.replaceAll((name, guard) -> report(name, hear(guard, ask)));
+            cluster.beatsFor(Cluster.TIMING.beat());
+        }
+    }
+
+    private GivenPromises hear(GivenPromises before, Ask ask) {
+        GivenPromises guard = before.refusing(PromiseRules.isRefused(cluster.node("a")) ? Set.of("a") : Set.of());
+        lastPromise = PromiseRules.isRefused(cluster.node("a")) ? lastPromise : cluster.world();
+        if (cluster.world().minus(lastPromise).compareTo(Cluster.TIMING.lease()) >= 0) {
+            return guard;
+        }
+        return (isGuardOld ? guard : guard.told("a", ask, serving, cluster.world())).asked("a", ask, cluster.world());
+    }
+
+    private GivenPromises report(String name, GivenPromises before) {
+        Machine witness = cluster.machine(name);
+        Duration sentAt = cluster.world().plus(Cluster.TIMING.beat());
+        GivenPromises guard = before.beforeHeartbeat(
+                new HeartbeatNotice(witness.seq + 1, witness.ackedSeq, Cluster.TIMING.lease(), PromiseTimes.of(Cluster.TIMING)), sentAt);
+        List<Long> silent = Stream.ofNullable(silentTo.get(name)).map(this::epochOf).toList();
+        witness.guard = new GuardReport(guard.view(sentAt), true, Map.of(), null).with(Map.of("a", silent), 0);
+        return guard;
+    }
+
+    private void assertEndsAfter(int seconds) {
+        pass(seconds - 1);
+        assertThat(cluster.events(PromisesEnded.class)).isEmpty();
+        pass(3);
+        assertThat(cluster.events(PromisesEnded.class)).hasSize(1);
+    }
+
+    private void assertKept() {
+        pass(300);
+        assertThat(cluster.events(PromisesEnded.class)).isEmpty();
+    }
+
+    private void assertFailsOver(String... guests) {
+        pass((int) T.toSeconds() + 1);
+        assertThat(cluster.events(PromoteReplica.class)).extracting(PromoteReplica::guest).containsExactlyInAnyOrder(guests);
+    }
+
+    private List<Finding> findings() {
+        return ClusterHealth.of(Cluster.facts(cluster.state(), Duration.ZERO)).findings();
+    }
+
+    private CommandAnswered endByHand(boolean force) {
+        return cluster.ask("ann", new OperatorCommand.EndPromises("a", force), null);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RUNNING", "RESTARTING"})
+    void guestsThatServeRunOnAndAPersonIsToldHowToEndThat(ServicesState state) {
+        services = state;
+        runOnA("db", null, "b");
+
+        assertKept();
+
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.says()).contains("run on promises", "not replicated").doesNotContain("fenced");
+            assertThat(finding.advice()).contains("fence end-promises a", "lose what they have written");
+        });
+    }
+
+    @Test
+    void aNodeWithoutGuestsIsGivenUpByTime() {
+        assertEndsAfter(120);
+    }
+
+    @Test
+    void ifNoGuestServesThePromisesEndWithTheSuspicion() {
+        runOnA("db", null, "b");
+        notServing.add("db");
+
+        assertEndsAfter(1);
+
+        assertFailsOver("db");
+    }
+
+    @Test
+    void aGuestWithoutACarrierFailsOverWithinALimitThatIsShorterThanTheLease() {
+        runOnA("db", Duration.ofSeconds(5), "b");
+        services = ServicesState.RUNNING;
+        notServing.add("db");
+
+        assertEndsAfter(1);
+
+        assertFailsOver("db");
+    }
+
+    @Test
+    void aGuestThatCannotStartElsewhereIsNotEndedAndAPersonIsAsked() {
+        runOnA("db", null);
+        notServing.add("db");
+
+        assertKept();
+
+        assertThat(findings().getFirst().says()).startsWith("Guest db does not serve on a");
+        assertThat(findings().getFirst().advice()).contains("fence end-promises a");
+    }
+
+    @Test
+    void aGuestThatServesIsEndedForAnotherAfterThirtySeconds() {
+        runOnA("db", null, "b");
+        runOnA("web", null, "c");
+        notServing.add("web");
+
+        assertEndsAfter(30);
+
+        assertFailsOver("db", "web");
+    }
+
+    @Test
+    void itIsNotEndedIfItsOwnLimitWouldThenForbidItsFailover() {
+        runOnA("db", Duration.ofSeconds(35), "b");
+        runOnA("web", null, "c");
+        notServing.add("web");
+
+        assertKept();
+    }
+
+    @Test
+    void itIsNotEndedIfItWouldLoseMoreThanTwoMinutes() {
+        runOnA("db", null, "b");
+        runOnA("web", null, "c");
+        pass(115);
+        notServing.add("web");
+
+        assertKept();
+    }
+
+    @Test
+    void itIsNotEndedIfItRequiresAGuestThatCannotStart() {
+        runOnA("db", null);
+        runOnA("mail", null, "b");
+        cluster.declare(Guests.namedOn("web", "a").with(GuestSpec::requires, List.of("db")));
+        cluster.orders.carryOutAll();
+        cluster.replicated("web", "c");
+        notServing.addAll(List.of("db", "mail"));
+
+        assertKept();
+    }
+
+    @Test
+    void aGuestDoesNotServeOnlyIfBothWitnessesGetNoAnswer() {
+        runOnA("db", null, "b");
+        silentTo.put("b", "db");
+        assertKept();
+
+        silentTo.put("c", "db");
+        pass(1);
+
+        assertFailsOver("db");
+    }
+
+    @Test
+    void theProbesOfAGuestInMaintenanceDoNotCount() {
+        runOnA("db", null, "b");
+        cluster.ask(new OperatorCommand.BeginGuestMaintenance("db", Duration.ofHours(1)));
+        silentTo.putAll(Map.of("b", "db", "c", "db"));
+
+        assertKept();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, 30", "RESTARTING, 120"})
+    void aMirroredVmWhoseWritesWaitFailsOverToItsMirror(ServicesState state, int seconds) {
+        runMirroredOnA();
+        services = state;
+
+        assertEndsAfter(seconds);
+
+        assertFailsOver("db");
+        assertThat(cluster.last(PromoteReplica.class).dataLoss()).isZero();
+    }
+
+    @Test
+    void besideAnotherGuestItFailsOverWhileThatLosesLessThanTwoMinutes() {
+        runMirroredOnA();
+        runOnA("web", null, "b");
+
+        assertEndsAfter(90);
+
+        assertFailsOver("db", "web");
+    }
+
+    @Test
+    void aVmWhoseMirrorWasEndedForAReloadRunsOn() {
+        runMirroredOnA();
+        Runner run = cluster.db().runners().getFirst();
+        cluster.report(new ReplicaReport.MirrorReport(
+                "db", "a", run.incarnation(), new Mirror(run.epoch(), 2, Mirror.Stage.LOST, "c", null, "a reload", 0)));
+
+        assertKept();
+    }
+
+    @Test
+    void aStopForAMoveThatEndsDuringARestartIsNotFailedOverAtOnce() {
+        runOnA("db", null, "b");
+        cluster.ask(new OperatorCommand.Switchover("db", "b"));
+        notServing.add("db");
+
+        assertEndsAfter(120);
+    }
+
+    @Test
+    void aDiskThatAnswersAgainBringsThePromisesBack() {
+        runOnA("db", null, "b");
+        services = ServicesState.DISK_HANGS;
+        assertEndsAfter(1);
+
+        services = ServicesState.RESTARTING;
+        pass(60);
+
+        assertThat(cluster.events(PromisesRestored.class)).hasSize(1);
+        assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
+    }
+
+    @Test
+    void promisesDoNotEndOnTheOldWordOfAWitnessThatHasDiedSince() {
+        runOnA("db", null, "b");
+        pass(40);
+        cluster.crash("c");
+        pass(5);
+        notServing.add("db");
+
+        assertKept();
+
+        assertThat(endByHand(true).answer()).contains("too few voters");
+    }
+
+    @Test
+    void underAGuardOfTheLastReleaseGuestsFailOverByTimeIfTheyCan() {
+        runOnA("db", null, "b");
+        isGuardOld = true;
+        services = ServicesState.RUNNING;
+
+        assertEndsAfter(30);
+    }
+
+    @Test
+    void underSuchAGuardAGuestIsNotEndedInOrderToWait() {
+        runOnA("db", Duration.ofSeconds(10), "b");
+        isGuardOld = true;
+        services = ServicesState.RUNNING;
+
+        assertKept();
+    }
+
+    @Test
+    void aPersonEndsThePromisesAndHearsTheCostAndTheFenceStillWaits() {
+        runOnA("db", null, "b");
+        assertThat(endByHand(false).answer()).contains("does not run on promises");
+        pass(200);
+
+        CommandAnswered answer = endByHand(false);
+
+        assertThat(answer.accepted()).isTrue();
+        assertThat(answer.answer()).containsPattern("db restarts on b and loses up to 21\\d s");
+        pass((int) T.toSeconds() - 2);
+        assertThat(cluster.node("a").liveness()).isEqualTo(Liveness.SUSPECT);
+        assertFailsOver("db");
+    }
+
+    @Test
+    void aPersonMustInsistIfAGuestThatServesWouldThenWait() {
+        runOnA("db", Duration.ofSeconds(10), "b");
+        pass(20);
+
+        CommandAnswered refused = endByHand(false);
+
+        assertThat(refused.accepted()).isFalse();
+        assertThat(refused.answer()).contains("db would wait", "maxDataLoss", "--force");
+        assertThat(endByHand(true).accepted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, 1", "RESTARTING, 0"})
+    void thePowerOfANodeThatIsHeardIsCutOnlyIfItHasLostBothLogAndClients(ServicesState state, int cuts) {
+        runOnA("db", null, "b");
+        new Devices(cluster).withOwnBmc("a");
+        cluster.mark();
+        services = state;
+        notServing.add("db");
+
+        pass(6);
+
+        assertThat(cluster.events(FenceNode.class)).hasSize(cuts);
+    }
+}
