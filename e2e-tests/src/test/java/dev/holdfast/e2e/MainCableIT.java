@@ -52,7 +52,10 @@ class MainCableIT {
         lab.wire("b", "eth3", "c", "eth3");
         Transcript.block("networks.md", "/30").forEach(entry -> lab.run(entry.machine(), entry.command()));
         NODES.forEach(node -> await(node, "[ $(ss -Hlun src 10.99.0.0/16 | wc -l) = 2 ]"));
-        lab.write("a", "counter.yaml", lab.run("client", "cat counter.yaml") + "maxDataLoss: 10s\nnodes: {preferred: [a]}\n");
+        lab.write(
+                "a",
+                "counter.yaml",
+                lab.run("client", "cat counter.yaml") + "maxDataLoss: 10s\nnodes: {preferred: [a]}\n");
         lab.run("a", "holdfast guest add counter.yaml");
     }
 
@@ -73,7 +76,8 @@ class MainCableIT {
             without.add(failoverWithout("0 1 2 3"));
         }
 
-        System.out.println("measured: silent for " + withSecondPath + " s with a second path, and for " + without + " s without");
+        System.out.println(
+                "measured: silent for " + withSecondPath + " s with a second path, and for " + without + " s without");
         assertThat(mean(withSecondPath) - mean(without)).isLessThanOrEqualTo(MOST_SECONDS_LATER);
     }
 
@@ -84,7 +88,8 @@ class MainCableIT {
             lab.run("b", "holdfast guest switchover counter --to a");
         }
         awaitWell();
-        double seconds = counter.failoverFrom("a", () -> lab.run("a", "for card in " + cards + "; do ip link set eth$card down; done"));
+        double seconds = counter.failoverFrom(
+                "a", () -> lab.run("a", "for card in " + cards + "; do ip link set eth$card down; done"));
         lab.run("a", "for card in " + cards + "; do ip link set eth$card up; done");
         return Math.round(seconds * 10) / 10.0;
     }
@@ -108,7 +113,8 @@ class MainCableIT {
         }
 
         await("c", "holdfast status | tr -s ' \\n' ' ' | grep -q 'from a to b at every address'");
-        assertThat(lab.start("c", "holdfast settings set --profile rapid").await(1)).contains("needs a path between all guards");
+        assertThat(lab.start("c", "holdfast settings set --profile rapid").await(1))
+                .contains("needs a path between all guards");
     }
 
     private void awaitWell() {

@@ -141,7 +141,11 @@ class PromisesSeenIT {
             assertThat(page.text("body")).doesNotContain("is off", "not heard of", "not live");
             photograph("console-node-on-promises");
             assertThat(cluster.holdfast(ExitCode.OK, "status").replaceAll("\\s+", " "))
-                    .contains("its services restart", "They are not replicated", "fence end-promises " + owner, "suspect, on promises")
+                    .contains(
+                            "its services restart",
+                            "They are not replicated",
+                            "fence end-promises " + owner,
+                            "suspect, on promises")
                     .doesNotContain("fence confirm", "not live");
             JsonNode status = cluster.json(ExitCode.OK, "status").getFirst();
             assertThat(status.at("/cluster/onPromises/0").asText()).isEqualTo(GUEST);

@@ -48,7 +48,8 @@ class ServicesAwayIT {
 
     @AfterAll
     void stop() {
-        try (cluster; guests) {
+        try (cluster;
+                guests) {
             cluster.proveSafety();
         }
     }
@@ -98,12 +99,15 @@ class ServicesAwayIT {
     void healthyGuestsOutliveAReloadThatNeverEnds() {
         String node = gather();
 
-        guests.keepProcesses("a failed reload", () -> withBrokenConfiguration(node, () -> {
-            requestReload(node);
-            Waiting.pause(AWAY);
-            assertThat(status()).contains("They are not replicated", "fence end-promises " + node);
-            assertThat(cluster.holdfast(1, "fence", "end-promises", node)).contains("vm would wait", "--force");
-        }));
+        guests.keepProcesses(
+                "a failed reload",
+                () -> withBrokenConfiguration(node, () -> {
+                    requestReload(node);
+                    Waiting.pause(AWAY);
+                    assertThat(status()).contains("They are not replicated", "fence end-promises " + node);
+                    assertThat(cluster.holdfast(1, "fence", "end-promises", node))
+                            .contains("vm would wait", "--force");
+                }));
 
         guests.awaitProtected();
         guests.requireAllRows("a failed reload");
@@ -118,10 +122,13 @@ class ServicesAwayIT {
         guests.keepProcesses("a start that hangs", () -> {
             ProcessIdentity first = restarts.services(node);
             first.kill();
-            cluster.await("another process", PATIENCE, () -> nextProcess(node, first).isPresent());
+            cluster.await(
+                    "another process", PATIENCE, () -> nextProcess(node, first).isPresent());
             ProcessIdentity hung = nextProcess(node, first).orElseThrow();
             NativeCalls.signal(hung, NativeCalls.SIGSTOP);
-            measure("a start that hangs is killed", () -> cluster.await("it is killed", PATIENCE, () -> !hung.isAlive()));
+            measure(
+                    "a start that hangs is killed",
+                    () -> cluster.await("it is killed", PATIENCE, () -> !hung.isAlive()));
             guests.awaitProtected();
         });
 
@@ -163,7 +170,8 @@ class ServicesAwayIT {
         });
 
         guests.requireAllRowsOfMachine("a cut");
-        assertThat(cluster.events(NodeEvent.PromisesEnded.class).getLast().reason()).contains("may wait for its mirror");
+        assertThat(cluster.events(NodeEvent.PromisesEnded.class).getLast().reason())
+                .contains("may wait for its mirror");
         cluster.healLinks();
     }
 
@@ -183,7 +191,8 @@ class ServicesAwayIT {
             cluster.awaitAnsweringElsewhere(node);
         });
 
-        assertThat(cluster.events(NodeEvent.PromisesEnded.class).getLast().reason()).contains("does not answer the other nodes");
+        assertThat(cluster.events(NodeEvent.PromisesEnded.class).getLast().reason())
+                .contains("does not answer the other nodes");
     }
 
     @Test
@@ -206,7 +215,8 @@ class ServicesAwayIT {
         }
 
         cluster.awaitAnsweringElsewhere(node);
-        assertThat(cluster.events(GuestEvent.PromoteReplica.class).getLast().dataLoss()).isZero();
+        assertThat(cluster.events(GuestEvent.PromoteReplica.class).getLast().dataLoss())
+                .isZero();
         assertThat(status()).contains("The process of node " + node + " has crashed again and again");
     }
 
@@ -224,7 +234,9 @@ class ServicesAwayIT {
         cluster.await(
                 node + " is fenced",
                 PATIENCE,
-                () -> cluster.state().filter(state -> state.node(node).liveness() == Liveness.FENCED).isPresent());
+                () -> cluster.state()
+                        .filter(state -> state.node(node).liveness() == Liveness.FENCED)
+                        .isPresent());
     }
 
     private static Duration measure(String what, Runnable work) {

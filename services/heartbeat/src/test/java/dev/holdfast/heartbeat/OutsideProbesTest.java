@@ -55,7 +55,8 @@ class OutsideProbesTest implements OutsideProbes.Cluster {
                 .set(GuestSpec::port, service.getLocalPort())
                 .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
                 .build();
-        return List.of(GuestState.declared(spec).edited(edit -> edit.phase = new GuestPhase.Running(RUN, true, new LogTimer(0, Map.of()))));
+        return List.of(GuestState.declared(spec)
+                .edited(edit -> edit.phase = new GuestPhase.Running(RUN, true, new LogTimer(0, Map.of()))));
     }
 
     @Override

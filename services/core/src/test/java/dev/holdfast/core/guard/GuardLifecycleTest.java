@@ -434,10 +434,16 @@ class GuardLifecycleTest {
         take(new GuardInput.ServingTold("b", askAt(0, ServicesState.RESTARTING), runs));
 
         take(new GuardInput.Asked("b", askAt(30, ServicesState.RESTARTING)));
-        assertThat(state.given().view(now)).extractingByKey("b").extracting(HeardGuard::serving).isEqualTo(runs);
+        assertThat(state.given().view(now))
+                .extractingByKey("b")
+                .extracting(HeardGuard::serving)
+                .isEqualTo(runs);
 
         take(new GuardInput.Asked("b", askAt(31, ServicesState.RUNNING)));
-        assertThat(state.given().view(now)).extractingByKey("b").extracting(HeardGuard::serving).isNull();
+        assertThat(state.given().view(now))
+                .extractingByKey("b")
+                .extracting(HeardGuard::serving)
+                .isNull();
     }
 
     private static Ask askAt(int second, ServicesState services) {

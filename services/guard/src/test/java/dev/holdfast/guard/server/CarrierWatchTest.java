@@ -27,7 +27,15 @@ class CarrierWatchTest {
     private final CarrierWatch watch = new CarrierWatch();
 
     private static StartOrder order(long epoch, @Nullable GuestAddress address) {
-        return new StartOrder("g" + epoch, epoch, new Incarnation(1, 1), List.of("run"), Map.of(), Path.of("/"), Path.of("/log"), address);
+        return new StartOrder(
+                "g" + epoch,
+                epoch,
+                new Incarnation(1, 1),
+                List.of("run"),
+                Map.of(),
+                Path.of("/"),
+                Path.of("/log"),
+                address);
     }
 
     private List<Long> servingWithout(String down, String... addressesOfEth0) {

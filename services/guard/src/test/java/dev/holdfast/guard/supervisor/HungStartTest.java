@@ -35,7 +35,11 @@ class HungStartTest {
         live = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         live.start();
         LiveAddress.write(folder, "127.0.0.1", live.getAddress().getPort());
-        watch = new HungStart(folder, () -> isAwaited, () -> ProcessIdentity.of((int) node.pid()).orElse(null), log::add);
+        watch = new HungStart(
+                folder,
+                () -> isAwaited,
+                () -> ProcessIdentity.of((int) node.pid()).orElse(null),
+                log::add);
     }
 
     private static Process sleeper() throws IOException {

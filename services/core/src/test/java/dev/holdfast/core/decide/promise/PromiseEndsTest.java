@@ -52,7 +52,8 @@ class PromiseEndsTest {
     private static final Duration T = Cluster.TIMING.silenceUntilFenced();
 
     private Cluster cluster = withRules(Cluster.ofThree());
-    private final Map<String, GivenPromises> guards = new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
+    private final Map<String, GivenPromises> guards =
+            new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
     private final Set<String> notServing = new HashSet<>();
     private final Map<String, String> silentTo = new HashMap<>();
     private ServicesState services = ServicesState.RESTARTING;
@@ -88,10 +89,21 @@ class PromiseEndsTest {
         while (cluster.world().compareTo(end) < 0) {
             Duration clock = cluster.machine("a").clock(cluster.world());
             serving = serving.after(
-                    cluster.state().guestsOn("a").stream().map(GuestState::name).filter(name -> !notServing.contains(name)).map(this::epochOf).toList(),
+                    cluster.state().guestsOn("a").stream()
+                            .map(GuestState::name)
+                            .filter(name -> !notServing.contains(name))
+                            .map(this::epochOf)
+                            .toList(),
                     clock);
             PromiseTimes times = PromiseTimes.of(Cluster.TIMING);
-            Ask ask = new Ask(cluster.machine("a").incarnation, cluster.world(), times.span(), times.duration(), clock, services, true);
+            Ask ask = new Ask(
+                    cluster.machine("a").incarnation,
+                    cluster.world(),
+                    times.span(),
+                    times.duration(),
+                    clock,
+                    services,
+                    true);
             guards.replaceAll((name, guard) -> report(name, hear(guard, ask)));
             cluster.beatsFor(Cluster.TIMING.beat());
         }
@@ -110,8 +122,11 @@ class PromiseEndsTest {
         Machine witness = cluster.machine(name);
         Duration sentAt = cluster.world().plus(Cluster.TIMING.beat());
         GivenPromises guard = before.beforeHeartbeat(
-                new HeartbeatNotice(witness.seq + 1, witness.ackedSeq, Cluster.TIMING.lease(), PromiseTimes.of(Cluster.TIMING)), sentAt);
-        List<Long> silent = Stream.ofNullable(silentTo.get(name)).map(this::epochOf).toList();
+                new HeartbeatNotice(
+                        witness.seq + 1, witness.ackedSeq, Cluster.TIMING.lease(), PromiseTimes.of(Cluster.TIMING)),
+                sentAt);
+        List<Long> silent =
+                Stream.ofNullable(silentTo.get(name)).map(this::epochOf).toList();
         witness.guard = new GuardReport(guard.view(sentAt), true, Map.of(), null).with(Map.of("a", silent), 0);
         return guard;
     }
@@ -130,7 +145,9 @@ class PromiseEndsTest {
 
     private void assertFailsOver(String... guests) {
         pass((int) T.toSeconds() + 1);
-        assertThat(cluster.events(PromoteReplica.class)).extracting(PromoteReplica::guest).containsExactlyInAnyOrder(guests);
+        assertThat(cluster.events(PromoteReplica.class))
+                .extracting(PromoteReplica::guest)
+                .containsExactlyInAnyOrder(guests);
     }
 
     private List<Finding> findings() {
@@ -150,7 +167,9 @@ class PromiseEndsTest {
         assertKept();
 
         assertThat(findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.says()).contains("run on promises", "not replicated").doesNotContain("fenced");
+            assertThat(finding.says())
+                    .contains("run on promises", "not replicated")
+                    .doesNotContain("fenced");
             assertThat(finding.advice()).contains("fence end-promises a", "lose what they have written");
         });
     }
