@@ -81,6 +81,7 @@ public final class ServingIsSpared extends Invariant {
         List<GuestState> serving = wanted.stream()
                 .filter(guest -> guest.phase() instanceof GuestPhase.Running running
                         && running.runner().node().equals(node.name())
+                        && running.answering()
                         && history.hasAnsweredSince(running.runner(), inputNanos - KNOWN_AFTER))
                 .filter(guest -> !ServiceHistory.hasMirror(guest) || silence.compareTo(WRITES_WAIT) < 0)
                 .toList();

@@ -26,7 +26,7 @@ public final class StrandedIsMoved extends Invariant {
     private static final long NOTICED = 10 * SECOND;
 
     private static final Duration BESIDE_SERVING = Duration.ofSeconds(30);
-    private static final Duration WRITES_WAIT = Duration.ofMinutes(2);
+    private static final Duration WRITES_WAIT = Duration.ofSeconds(90);
     private static final Duration ANY_LOSS = Duration.ofDays(365);
 
     private final ServiceHistory history = new ServiceHistory();

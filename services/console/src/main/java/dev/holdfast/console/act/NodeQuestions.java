@@ -121,6 +121,10 @@ final class NodeQuestions {
         if (witnesses < Majority.WITNESSES) {
             return "The log cannot prove that it is off: that takes " + Majority.WITNESSES + " other live voters.";
         }
+        Optional<OnPromises> kept = OnPromises.of(state, node).filter(OnPromises::isKept);
+        if (kept.isPresent()) {
+            return "It is not off, and its guests run on promises; " + kept.get().remedy() + ".";
+        }
         Duration limit = node.silence().plus(state.settings().timing().margin());
         // Its guard may have outlived its heartbeats.
         Duration promised = Objects.requireNonNullElse(OnPromises.lasted(state, node), Duration.ZERO);

@@ -390,7 +390,7 @@ public final class GuardLifecycle {
         GuardSession session = state.guarded();
         ServicesWatch services = session.services().at(now);
         boolean diskHangs = services.state() == ServicesState.RESTARTING && due.diskHangs();
-        ServingRuns serving = session.serving().after(diskHangs ? List.of() : due.serving(), due.clock());
+        ServingRuns serving = session.serving().after(due.serving(), due.clock());
         if (!session.asksPaused()) {
             GuardLease lease = session.announcedLease();
             Ask ask = lease.ask(

@@ -1,6 +1,5 @@
 package dev.holdfast.core.health;
 
-import dev.holdfast.core.decide.membership.CrashLoops;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.health.Finding.Area;
 import dev.holdfast.core.message.ClusterSettings;
@@ -166,7 +165,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
                     node.fencingOrNone().closed() != null ? ""
                             : "to let it take guests again, run 'node maintenance off " + name + "' or restart it"));
         }
-        if (node.mayRunWhatItNames() && (node.unstable() || CrashLoops.crashes(node) >= CrashCount.LOOP)) {
+        if (node.mayRunWhatItNames() && (node.unstable() || node.crashes() >= CrashCount.LOOP)) {
             findings.add(Finding.warning(Area.PROMISES, name,
                     "The process of node " + name + " has crashed again and again" + (node.unstable() ? ", so it takes no guests" : ""),
                     "see logs/node.log and logs/supervisor.log on " + name + "; this ends 10 minutes after the last crash"));

@@ -55,7 +55,7 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
                 && !node.promisesEnded()
                 && !node.isDisarmed()
                 && !state.settings().disarmed()
-                && state.guestsOn(node.name()).stream().anyMatch(GuestState::isWanted);
+                && state.guestsOn(node.name()).stream().anyMatch(guest -> GuestService.isNeeded(guest, node.name()));
     }
 
     /** Why a guest of a node on promises does not serve; empty for any other guest. */
@@ -65,7 +65,8 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
         }
         NodeState node = state.node(running.runner().node());
         return of(state, node)
-                .map(_ -> GuestService.of(state, node, guest))
+                // By time alone: a reader of the published state does not know the rounds of the witnesses.
+                .map(_ -> GuestService.of(state, node, guest, time -> silence(state, node).compareTo(time) >= 0))
                 .filter(service -> service.needsFailover() && service != GuestService.UNKNOWN)
                 .map(GuestService::reason);
     }

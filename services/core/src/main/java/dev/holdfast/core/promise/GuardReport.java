@@ -39,7 +39,10 @@ public record GuardReport(
     public GuardReport with(Map<String, List<Long>> silent, int crashed) {
         Map<String, HeardGuard> probed = new TreeMap<>(heard);
         silent.forEach((node, epochs) ->
-                probed.computeIfPresent(node, (_, guard) -> guard.withGuests(guard.serving(), epochs)));
+                {
+            HeardGuard guard = probed.getOrDefault(node, HeardGuard.NEVER);
+            probed.put(node, guard.withGuests(guard.serving(), epochs));
+        });
         return new GuardReport(probed, covered, paths, contact, crashed);
     }
 

@@ -24,6 +24,9 @@ public record HeardGuard(
         ServingRuns serving,
         List<Long> silent) {
 
+    /** Of a guard that this one has never heard. Probes may reach its guests all the same. */
+    static final HeardGuard NEVER = new HeardGuard(false, Duration.ofHours(1), ServicesState.RUNNING, null, null);
+
     public HeardGuard {
         silent = List.copyOf(silent);
     }

@@ -180,6 +180,11 @@ public record NodeState(
                 || fencing != null && fencing.test() != null;
     }
 
+    /** How many of its processes have crashed lately, as its last beat says. */
+    public int crashes() {
+        return guard == null ? 0 : guard.crashes();
+    }
+
     /** Whether its guests may run on however long it is silent. */
     public boolean isDisarmed() {
         return Disarming.isEndless(silence);

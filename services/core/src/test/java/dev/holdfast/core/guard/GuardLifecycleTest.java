@@ -414,9 +414,7 @@ class GuardLifecycleTest {
 
         assertThat(servingAfter(new GuardInput.AskDue(Duration.ofSeconds(6), false, true, List.of(7L))))
                 .isEqualTo(new ServingRuns(List.of(7L), Duration.ofSeconds(5)));
-        take(new GuardInput.Disconnected(CLIENT));
-        assertThat(servingAfter(new GuardInput.AskDue(Duration.ofSeconds(7), true, false, List.of(7L))))
-                .as("while a disk hangs")
+        assertThat(servingAfter(new GuardInput.AskDue(Duration.ofSeconds(7), false, true, List.of())))
                 .isEqualTo(new ServingRuns(List.of(), Duration.ofSeconds(7)));
     }
 

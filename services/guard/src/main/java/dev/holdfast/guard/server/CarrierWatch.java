@@ -7,7 +7,6 @@ import dev.holdfast.host.network.InterfaceList;
 import dev.holdfast.host.network.Tap;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +35,7 @@ final class CarrierWatch {
         nodeAddress = address;
     }
 
-    /** The epochs of those runs whose networks have a carrier. Does not block. */
+    /** The epochs of those runs that have a carrier on any of their networks. Does not block. */
     List<Long> serving(List<StartOrder> living) {
         hasGuests = !living.isEmpty();
         if (hasGuests && thread.getState() == Thread.State.NEW) {
@@ -47,7 +46,7 @@ final class CarrierWatch {
 
     static List<Long> serving(List<StartOrder> living, Set<String> withoutCarrier) {
         return living.stream()
-                .filter(order -> Collections.disjoint(interfacesOf(order), withoutCarrier))
+                .filter(order -> !withoutCarrier.containsAll(interfacesOf(order)))
                 .map(StartOrder::epoch)
                 .toList();
     }

@@ -11,6 +11,7 @@ import dev.holdfast.host.network.Tap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,14 @@ class CarrierWatchTest {
         assertThat(servingWithout("eth0", "10.77.0.1/24")).containsExactly(2L, 3L);
         assertThat(servingWithout("eth1", "10.77.0.1/24")).containsExactly(1L, 3L);
         assertThat(servingWithout("br0", "10.77.0.1/24")).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void oneNetworkOfTwoIsEnough() {
+        List<StartOrder> vm = List.of(order(4, null).with(List.of(new Tap("t0", "br0", 0, Tap.NO_VLAN), new Tap("t1", "br1", 0, Tap.NO_VLAN))));
+
+        assertThat(CarrierWatch.serving(vm, Set.of("br1"))).containsExactly(4L);
+        assertThat(CarrierWatch.serving(vm, Set.of("br0", "br1"))).isEmpty();
     }
 
     @Test

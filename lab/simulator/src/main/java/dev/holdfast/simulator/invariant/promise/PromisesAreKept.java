@@ -13,6 +13,8 @@ public final class PromisesAreKept extends Invariant {
 
     /** The newest heartbeat of each node that the log has taken. */
     private final Map<String, Heartbeat> newest = new HashMap<>();
+    private final Map<String, Long> newestSentAt = new HashMap<>();
+
     /** The "yes" that ends last. */
     private final Map<Pair, GuardStep.Answered> promised = new HashMap<>();
 
@@ -40,7 +42,11 @@ public final class PromisesAreKept extends Invariant {
 
     @Override
     public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
-        newest.merge(beat.node(), beat, (known, _) -> isNewer(beat, known) ? beat : known);
+        // Not by incarnation: a host whose disk went back may repeat one that the log has lost.
+        if (sentNanos >= newestSentAt.getOrDefault(beat.node(), 0L)) {
+            newestSentAt.put(beat.node(), sentNanos);
+            newest.put(beat.node(), beat);
+        }
         for (String node : beat.guard() == null ? Set.<String>of() : newest.keySet()) {
             GuardStep.Answered yes = promises(beat, node)
                     ? null
@@ -58,11 +64,5 @@ public final class PromisesAreKept extends Invariant {
 
     private static boolean promises(Heartbeat beat, String node) {
         return beat.guard() != null && beat.guard().promises(node);
-    }
-
-    private static boolean isNewer(Heartbeat beat, Heartbeat known) {
-        return beat.incarnation().equals(known.incarnation())
-                ? beat.seq() > known.seq()
-                : beat.incarnation().isNewerThan(known.incarnation());
     }
 }

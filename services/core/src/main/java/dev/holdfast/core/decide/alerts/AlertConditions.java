@@ -10,6 +10,7 @@ import dev.holdfast.core.health.DiskFindings;
 import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
+import dev.holdfast.core.health.OnPromises;
 import dev.holdfast.core.health.PromiseFindings;
 import dev.holdfast.core.health.ScrubFindings;
 import dev.holdfast.core.health.SupervisionFindings;
@@ -177,7 +178,7 @@ final class AlertConditions {
         }
         NodeState node = state.node(finding.subject());
         unwell.add(Subject.node(node.name()));
-        if (node.maintenance()) {
+        if (node.maintenance() && OnPromises.of(state, node).filter(OnPromises::isKept).isEmpty()) {
             ofMaintenance(node);
             return;
         }

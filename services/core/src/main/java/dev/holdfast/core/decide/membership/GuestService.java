@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public enum GuestService {
     STALLED,
     /** The node's guard is of release 0.4, and the node was waited for long enough. */
     UNKNOWN,
+    /** It was not answering when its node fell silent, and the node was waited for long enough. */
+    UNCONFIRMED,
     /** The mirror's link may still work, on another network than the log. */
     WRITES_MAY_WAIT,
     WRITES_WAIT,
@@ -42,8 +45,8 @@ public enum GuestService {
     DEAD_OR_CUT_OFF,
     SILENT;
 
-    /** A VM whose writes wait is given up so early that a guest beside it still loses less than 2 minutes. */
-    private static final Duration BESIDE_OTHERS = Duration.ofSeconds(90);
+    /** How long services that restart are waited for. A guest that fails over then still loses less than 2 minutes. */
+    public static final Duration WHILE_RESTARTING = Duration.ofSeconds(90);
 
     /** Why it needs a failover. */
     public Reason reason() {
@@ -51,6 +54,7 @@ public enum GuestService {
             case SERVES, NOT_NEEDED -> throw new IllegalStateException(this + " needs no failover");
             case STALLED, PENDING -> Reason.of("guest-stalled", "it does not run, and waits for its node");
             case UNKNOWN -> Reason.of("guard-too-old", "its guard is too old to say whether it serves");
+            case UNCONFIRMED -> Reason.of("guest-unconfirmed", "it was not answering when its node fell silent");
             case WRITES_MAY_WAIT -> Reason.of("writes-may-wait", "its writes may wait for its mirror");
             case WRITES_WAIT -> Reason.of("writes-wait", "its writes wait for its mirror");
             case DISK_HANGS -> Reason.of("guest-disk-hangs", "its disk hangs");
@@ -61,7 +65,7 @@ public enum GuestService {
 
     /** Whether it is ended only if it can then start elsewhere. */
     public boolean mayServe() {
-        return this == SERVES || this == UNKNOWN || this == WRITES_MAY_WAIT;
+        return this == SERVES || this == UNKNOWN || this == UNCONFIRMED || this == WRITES_MAY_WAIT;
     }
 
     /** Whether it is a reason to fence the node. */
@@ -83,32 +87,54 @@ public enum GuestService {
         return all;
     }
 
-    public static GuestService of(ClusterState state, NodeState node, GuestState guest) {
+    private static GuestService of(ClusterState state, NodeState node, GuestState guest) {
+        return of(state, node, guest, time -> PromiseRules.isSilentFor(state, node, time));
+    }
+
+    /** @param isSilentFor whether the node has been silent for so long */
+    public static GuestService of(ClusterState state, NodeState node, GuestState guest, Predicate<Duration> isSilentFor) {
         if (!isNeeded(guest, node.name())) {
             return NOT_NEEDED;
         }
         ServicesState services = PromiseRules.servicesOf(state, node).orElse(ServicesState.RUNNING);
-        boolean isOverdue = PromiseRules.isSilentFor(state, node, PromiseRules.limit(services));
+        boolean isOverdue = isSilentFor.test(timeout(services));
         Runner runner = activeRun(guest);
         ServingRuns serving = servingRuns(state, node).orElse(null);
-        boolean isListed = runner != null && (serving == null || serving.has(runner.epoch()));
-        if (!isListed && !(guest.phase() instanceof GuestPhase.Running)) {
+        if (runner == null || serving != null && !serving.has(runner.epoch())) {
             // A planned stop or move may be under way, which loses nothing if the node comes back.
-            return isOverdue ? STALLED : PENDING;
+            GuestService ifPlanned = isOverdue ? STALLED : PENDING;
+            return guest.phase() instanceof GuestPhase.Running ? DEAD_OR_CUT_OFF : ifPlanned;
         }
         if (services == ServicesState.DISK_HANGS) {
             return DISK_HANGS;
         }
-        if (runner == null || !isListed) {
-            return DEAD_OR_CUT_OFF;
-        }
         if (isSilent(state, node, guest, runner)) {
             return SILENT;
         }
-        return ofMirror(state, node, guest, services).orElse(serving == null && isOverdue ? UNKNOWN : SERVES);
+        return isOverdue ? whenOverdue(guest, services, serving != null) : SERVES;
     }
 
-    private static boolean isNeeded(GuestState guest, String node) {
+    private static Duration timeout(ServicesState services) {
+        return services == ServicesState.RESTARTING ? WHILE_RESTARTING : PromiseRules.limit(services);
+    }
+
+    /** Rules M1 and M2: no write is done without the node's process, and none without the mirror until the log has ended that. */
+    private static GuestService whenOverdue(GuestState guest, ServicesState services, boolean isListed) {
+        if (services == ServicesState.RESTARTING && hasMirror(guest)) {
+            return WRITES_WAIT;
+        }
+        if (guest.completeMirror().isPresent()) {
+            return WRITES_MAY_WAIT;
+        }
+        boolean wasAnswering = guest.phase() instanceof GuestPhase.Running running && running.answering();
+        if (!wasAnswering && guest.supervised().maintenance() == null) {
+            return UNCONFIRMED;
+        }
+        return isListed ? SERVES : UNKNOWN;
+    }
+
+    /** Whether it matters to the guest that it runs on that node. */
+    public static boolean isNeeded(GuestState guest, String node) {
         boolean isIgnored = guest.requested() == RequestedState.IGNORED && guest.mayRunOn(node);
         return (guest.isWanted() || isIgnored) && !guest.isPassiveOn(node);
     }
@@ -134,23 +160,6 @@ public enum GuestService {
         return witnesses >= Majority.WITNESSES && guest.supervised().maintenance() == null;
     }
 
-    /** Rules M1 and M2: no write is done without the node's process, and none without the mirror until the log has ended that. */
-    private static Optional<GuestService> ofMirror(
-            ClusterState state, NodeState node, GuestState guest, ServicesState services) {
-        if (!hasMirror(guest)) {
-            return Optional.empty();
-        }
-        if (services == ServicesState.RUNNING) {
-            return Optional.of(WRITES_MAY_WAIT)
-                    .filter(_ -> guest.completeMirror().isPresent()
-                            && PromiseRules.isSilentFor(state, node, PromiseRules.WITHOUT_HEARTBEATS));
-        }
-        boolean isAlone = state.guestsOn(node.name()).stream().allMatch(GuestService::hasMirror);
-        return Optional.of(WRITES_WAIT)
-                .filter(_ ->
-                        PromiseRules.isSilentFor(state, node, isAlone ? PromiseRules.WITHOUT_SERVICES : BESIDE_OTHERS));
-    }
-
     private static boolean hasMirror(GuestState guest) {
         return guest.mirror() != null
                 && guest.mirror().takesWrites()
@@ -161,7 +170,9 @@ public enum GuestService {
     private static Stream<HeardGuard> reports(ClusterState state, NodeState node) {
         return state.nodes().values().stream()
                 .filter(NodeState::isLive)
-                .flatMap(witness -> Stream.ofNullable(PromiseRules.heardBy(witness, node.name())));
+                .flatMap(witness -> Stream.ofNullable(PromiseRules.heardBy(witness, node.name())))
+                // A witness that has lost its paths still has the word of an earlier incarnation.
+                .filter(heard -> heard.incarnation() == null || heard.incarnation().equals(node.incarnation()));
     }
 
     /** The newest word of the node's guard on its guests, also if that guard is no longer heard. */

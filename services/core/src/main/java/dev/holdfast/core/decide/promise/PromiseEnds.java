@@ -12,6 +12,7 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -101,6 +102,10 @@ public final class PromiseEnds {
         if (needy.isEmpty() || !PromiseRules.isSilentFor(state, node, wait) || !canBeFenced(state, node)) {
             return Optional.empty();
         }
+        // Spares the trial for as long as a person is awaited.
+        if (PromiseRules.isSilentFor(state, node, MOST_LOSS) && serving.stream().anyMatch(guest -> !isMirrored(state, guest))) {
+            return Optional.empty();
+        }
         FailoverTrial trial = new FailoverTrial(turn, node, runsFor);
         if (!serving.stream().allMatch(guest -> survives(trial, guest))) {
             return Optional.empty();
@@ -120,6 +125,10 @@ public final class PromiseEnds {
                 .filter(guest -> which.test(guest.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    private static boolean isMirrored(ClusterState state, String name) {
+        return state.guests().get(name) instanceof GuestState guest && guest.completeMirror().isPresent();
     }
 
     private static boolean survives(FailoverTrial trial, String guest) {

@@ -8,7 +8,7 @@ import static dev.holdfast.core.state.Liveness.SUSPECT;
 
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.Turn;
-import dev.holdfast.core.decide.membership.CrashLoops;
+import dev.holdfast.core.decide.promise.CrashLoops;
 import dev.holdfast.core.decide.membership.Testimony;
 import dev.holdfast.core.decide.promise.PromiseEnds;
 import dev.holdfast.core.decide.start.Pools;

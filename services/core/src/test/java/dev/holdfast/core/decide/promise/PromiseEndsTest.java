@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.promise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.decide.AlertedCluster;
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Devices;
 import dev.holdfast.core.decide.Guests;
@@ -21,6 +22,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GivenPromises;
@@ -54,6 +56,7 @@ class PromiseEndsTest {
     private Cluster cluster = withRules(Cluster.ofThree());
     private final Map<String, GivenPromises> guards =
             new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
+    private final Set<String> deaf = new HashSet<>();
     private final Set<String> notServing = new HashSet<>();
     private final Map<String, String> silentTo = new HashMap<>();
     private ServicesState services = ServicesState.RESTARTING;
@@ -104,7 +107,7 @@ class PromiseEndsTest {
                     clock,
                     services,
                     true);
-            guards.replaceAll((name, guard) -> report(name, hear(guard, ask)));
+            guards.replaceAll((name, guard) -> report(name, deaf.contains(name) ? guard : hear(guard, ask)));
             cluster.beatsFor(Cluster.TIMING.beat());
         }
     }
@@ -275,7 +278,7 @@ class PromiseEndsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RUNNING, 30", "RESTARTING, 120"})
+    @CsvSource({"RUNNING, 30", "RESTARTING, 90"})
     void aMirroredVmWhoseWritesWaitFailsOverToItsMirror(ServicesState state, int seconds) {
         runMirroredOnA();
         services = state;
@@ -312,7 +315,7 @@ class PromiseEndsTest {
         cluster.ask(new OperatorCommand.Switchover("db", "b"));
         notServing.add("db");
 
-        assertEndsAfter(120);
+        assertEndsAfter(90);
     }
 
     @Test
@@ -341,13 +344,14 @@ class PromiseEndsTest {
         assertThat(endByHand(true).answer()).contains("too few voters");
     }
 
-    @Test
-    void underAGuardOfTheLastReleaseGuestsFailOverByTimeIfTheyCan() {
+    @ParameterizedTest
+    @CsvSource({"RUNNING, 30", "RESTARTING, 90"})
+    void underAGuardOfTheLastReleaseGuestsFailOverByTimeIfTheyCan(ServicesState state, int seconds) {
         runOnA("db", null, "b");
         isGuardOld = true;
-        services = ServicesState.RUNNING;
+        services = state;
 
-        assertEndsAfter(30);
+        assertEndsAfter(seconds);
     }
 
     @Test
@@ -398,5 +402,57 @@ class PromiseEndsTest {
         pass(6);
 
         assertThat(cluster.events(FenceNode.class)).hasSize(cuts);
+    }
+
+    @Test
+    void aGuestThatWasNotAnsweringIsFailedOverIfThatHarmsNobody() {
+        runOnA("db", null, "b");
+        cluster.ask(new OperatorCommand.Switchover("db", "b"));
+
+        assertEndsAfter(90);
+    }
+
+    @Test
+    void theWordOfAnEarlierIncarnationEndsNoGuest() {
+        Incarnation before = cluster.machine("a").incarnation;
+        cluster.reboot("a");
+        cluster.beatsFor(Duration.ofSeconds(2));
+        runOnA("db", null, "b");
+        Ask old = new Ask(before, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofDays(9), services, true);
+        guards.put("b", GivenPromises.NONE.told("a", old, new ServingRuns(List.of(), Duration.ofDays(9)), Duration.ZERO));
+        deaf.add("b");
+
+        assertKept();
+    }
+
+    @Test
+    void aWitnessThatDoesNotHearTheGuardStillReportsItsProbes() {
+        runOnA("db", null, "b");
+        deaf.add("b");
+        silentTo.putAll(Map.of("b", "db", "c", "db"));
+
+        assertEndsAfter(1);
+    }
+
+    @Test
+    void aNodeWithOnlyAnIgnoredGuestIsKeptAndSaysSo() {
+        runOnA("db", null, "b");
+        cluster.ask(new OperatorCommand.RequestIgnore("db"));
+
+        assertKept();
+
+        assertThat(findings()).anyMatch(finding -> finding.advice().contains("fence end-promises a"));
+    }
+
+    @Test
+    void aNodeInMaintenanceThatStillHasAGuestRaisesTheAlertToo() {
+        runOnA("db", null);
+        AlertedCluster alerts = new AlertedCluster(cluster);
+        cluster.ask(new OperatorCommand.BeginMaintenance("a"));
+
+        pass(60);
+        alerts.passes(1);
+
+        assertThat(alerts.messages()).anyMatch(message -> message.body().contains("fence end-promises a"));
     }
 }

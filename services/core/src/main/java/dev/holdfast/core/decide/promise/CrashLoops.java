@@ -1,6 +1,7 @@
-package dev.holdfast.core.decide.membership;
+package dev.holdfast.core.decide.promise;
 
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.placement.Candidates;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.DurationText;
@@ -8,8 +9,10 @@ import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.promise.CrashCount;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Rule V8: a node whose process crashes again and again gives its guests away, and takes none until that is over. */
 @NullMarked
@@ -17,34 +20,44 @@ public final class CrashLoops {
 
     private CrashLoops() {}
 
-    /** What the node's newest heartbeat says. */
-    public static int crashes(NodeState node) {
-        return node.guard() == null ? 0 : node.guard().crashes();
-    }
-
     /** To be called for each accepted heartbeat. */
     public static void judge(Turn turn, NodeState node) {
         ClusterState state = turn.state();
-        if (!state.hasRules(RulesVersion.V5) || !node.unstable() && crashes(node) < CrashCount.LOOP) {
+        if (!state.hasRules(RulesVersion.V5) || !node.unstable() && node.crashes() < CrashCount.LOOP) {
             return;
         }
         // The cause is then not in this host, and closing one node after the other would leave none for a failover.
         boolean othersCrashToo = state.nodes().values().stream()
                 .anyMatch(other -> !other.name().equals(node.name())
                         && other.mayRunWhatItNames()
-                        && (other.unstable() || crashes(other) >= CrashCount.LOOP));
+                        && (other.unstable() || other.crashes() >= CrashCount.LOOP));
         String window = DurationText.of(CrashCount.WINDOW);
-        if (!node.unstable() && !othersCrashToo) {
+        boolean isNeeded = state.unsettledGuests().stream().anyMatch(name -> isLastResort(state, state.guests().get(name), node.name()));
+        if (!node.unstable() && !othersCrashToo && !isNeeded) {
             decide(
                     turn,
                     node,
                     true,
-                    Reason.of("crash-loop", "its process has crashed %s times within %s", crashes(node), window));
+                    Reason.of("crash-loop", "its process has crashed %s times within %s", node.crashes(), window));
         } else if (node.unstable() && othersCrashToo) {
             decide(turn, node, false, Reason.of("others-crash-too", "the processes of other nodes crash too"));
-        } else if (node.unstable() && crashes(node) == 0) {
+        } else if (node.unstable() && isNeeded) {
+            decide(turn, node, false, Reason.of("last-resort", "a guest that is down can start nowhere else"));
+        } else if (node.unstable() && node.crashes() == 0) {
             decide(turn, node, false, Reason.of("crash-loop-over", "its process has not crashed for %s", window));
         }
+    }
+
+    private static boolean isLastResort(ClusterState state, @Nullable GuestState guest, String node) {
+        if (guest == null || !guest.isWanted() || !guest.runners().isEmpty() || guest.lastWriter() == null) {
+            return false;
+        }
+        String writer = guest.lastWriter().node();
+        boolean startsInPlace = !writer.equals(node) && guest.hasNewestVolumeOn(writer) && state.node(writer).takesGuests();
+        return (guest.replicas().containsKey(node) || guest.hasNewestVolumeOn(node))
+                && guest.allows(node)
+                && !startsInPlace
+                && Candidates.of(state, guest, node).best() == null;
     }
 
     private static void decide(Turn turn, NodeState node, boolean isUnstable, Reason reason) {

@@ -1,9 +1,11 @@
-package dev.holdfast.core.decide.membership;
+package dev.holdfast.core.decide.promise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
+import dev.holdfast.core.decide.Guests;
 import dev.holdfast.core.event.GuestEvent;
+import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
@@ -69,5 +71,21 @@ class CrashLoopsTest {
         assertThat(cluster.state().nodes().values()).allMatch(NodeState::takesGuests);
         assertThat(cluster.events(GuestEvent.MoveBegun.class)).isEmpty();
         assertThat(headline()).contains("has crashed again and again");
+    }
+
+    @Test
+    void aGuestThatCanStartNowhereElseStartsOnAnUnstableNode() {
+        cluster.declare(Guests.allowedOn("a", "b"));
+        reportCrashes("b", 4);
+
+        cluster.crashUntilFenced("a");
+        cluster.beatsFor(Duration.ofSeconds(2));
+        cluster.orders.carryOutAll();
+        cluster.beatsFor(Duration.ofSeconds(2));
+
+        assertThat(cluster.db().mayRunOn("b")).isTrue();
+        assertThat(cluster.events(NodeEvent.StabilityChanged.class))
+                .extracting(NodeEvent.StabilityChanged::unstable)
+                .containsExactly(true, false, true);
     }
 }
