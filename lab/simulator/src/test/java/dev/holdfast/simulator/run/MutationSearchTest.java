@@ -32,7 +32,9 @@ class MutationSearchTest {
         "RULES_SKIP_COLD_START, ColdStartInTime", "RULES_FORGET_REFUSER, RefuserIsPassedOver",
         "PROMISE_TOO_SHORT, PromisesAreKept", "RELEASE_NOT_LATCHED, PromisesAreKept", "PROMISE_FROM_ARRIVAL, LeaseIsUnbroken",
         "PROMISE_IGNORED, EvidenceSuffices", "CUT_WHILE_HEARD, PromisesKeepGuests", "RESTART_NOT_AWAITED, PromisesKeepGuests",
-        "GUARD_ENDS_WITH_SERVICES, PromisesKeepGuests", "PROMISED_LOSS_HIDDEN, StatedLossIsTrue"
+        "GUARD_ENDS_WITH_SERVICES, PromisesKeepGuests", "PROMISED_LOSS_HIDDEN, StatedLossIsTrue",
+        "ENDED_BY_TIME, ServingIsSpared", "SERVING_HIDDEN, ServingIsSpared", "DEAD_SERVES, StrandedIsMoved",
+        "PROBES_IGNORED, StrandedIsMoved"
     })
     void aMistakeAboutRulesIsSeenByTheCheckThatIsMeantForIt(Mutation mutation, String invariant) {
         assertThat(MutationSearch.run(mutation, RecordedSeeds.of(mutation), MutationSearch.MOST_SEEDS, 3).invariant()).isEqualTo(invariant);

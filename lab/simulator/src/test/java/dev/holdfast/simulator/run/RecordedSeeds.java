@@ -69,6 +69,9 @@ final class RecordedSeeds {
             case RESTART_NOT_AWAITED -> 7;
             case PROMISED_LOSS_HIDDEN -> 42;
             case CANCELLED_UNASKED -> 593;
+            case DEAD_SERVES -> 36;
+            case PROBES_IGNORED -> 87;
+            case GAP_HIDES_DISARMING -> 42;
             default -> 1;
         };
     }

@@ -152,9 +152,11 @@ public final class PromisesKeepGuests extends Invariant {
 
     /** Since rules 5, {@code ServingIsSpared} judges the end for a node with guests. */
     private static boolean isByTime(NodeEvent.PromisesEnded ended, ClusterState state) {
-        return !ended.byHand()
-                && (!state.hasRules(RulesVersion.V5)
-                        || state.guestsOn(ended.node()).isEmpty());
+        String node = ended.node();
+        boolean hasGuests = state.guests().values().stream()
+                .anyMatch(guest -> guest.mayRunOn(node)
+                        || guest.isWanted() && (guest.hasNewestVolumeOn(node) || node.equals(guest.destination())));
+        return !ended.byHand() && !(state.hasRules(RulesVersion.V5) && hasGuests);
     }
 
     /** Whether the node has lost its promises, and its guard says that no guest serves. */
