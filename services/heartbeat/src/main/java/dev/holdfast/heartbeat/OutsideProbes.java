@@ -52,6 +52,9 @@ public final class OutsideProbes implements AutoCloseable {
     private final Cluster cluster;
     private final Supplier<Duration> clock;
     private final Map<Target, OutsideProbe> known = new ConcurrentHashMap<>();
+    /** One for each target, so that at most one call of it can hang. */
+    private final Map<Target, Probe> probes = new ConcurrentHashMap<>();
+
     private final Set<Target> asking = ConcurrentHashMap.newKeySet();
     private final Ticks ticks = new Ticks("outside-probes", () -> TICK, () -> probeAll(Thread::startVirtualThread));
 
@@ -99,6 +102,7 @@ public final class OutsideProbes implements AutoCloseable {
             }
         }
         known.keySet().retainAll(present);
+        probes.keySet().retainAll(present);
     }
 
     /** A command and a guest agent can be asked only on the guest's own node. So can a database that is named by a file. */
@@ -106,7 +110,7 @@ public final class OutsideProbes implements AutoCloseable {
         return !runner.node().equals(node)
                 && switch (spec.probe()) {
                     case ProbeSpec.Tcp _, ProbeSpec.Http _, ProbeSpec.Rdp _ -> true;
-                    case ProbeSpec.Sql sql -> sql.url().contains("${address}");
+                    case ProbeSpec.Sql sql -> sql.url().contains("${address}") && !sql.url().contains("${volume}");
                     case ProbeSpec.Command _, ProbeSpec.Agent _ -> false;
                 };
     }
@@ -127,7 +131,8 @@ public final class OutsideProbes implements AutoCloseable {
 
     private void ask(Target target, GuestSpec spec) {
         try {
-            boolean answers = answers(target, spec);
+            // A guest that refuses the probe is alive.
+            boolean answers = !(probes.computeIfAbsent(target, _ -> probeOf(target, spec)).ask() instanceof ProbeResult.Failing);
             known.computeIfPresent(target, (_, before) -> before.after(answers, isLive(target), clock.get()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -136,15 +141,14 @@ public final class OutsideProbes implements AutoCloseable {
         }
     }
 
-    /** A guest that refuses the probe is alive. */
-    private static boolean answers(Target target, GuestSpec spec) throws InterruptedException {
+    /** The paths of the guest's own node are not known here. */
+    private static Probe probeOf(Target target, GuestSpec spec) {
         Runner runner = target.runner();
-        Placeholders values = new Placeholders(
-                spec.name(), null, target.address(), target.port(), runner.node(), runner.epoch(), null, null, null);
+        Placeholders values = new Placeholders(spec.name(), "", target.address(), target.port(), runner.node(), runner.epoch(), "", "");
         try {
-            return !(Probe.of(spec, values, null).ask() instanceof ProbeResult.Failing);
-        } catch (InvalidGuestSpec needsItsNode) {
-            return false;
+            return Probe.of(spec, values, null);
+        } catch (InvalidGuestSpec incomplete) {
+            return Probe.unusable(spec, incomplete);
         }
     }
 

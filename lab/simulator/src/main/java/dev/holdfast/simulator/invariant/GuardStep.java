@@ -23,6 +23,9 @@ public sealed interface GuardStep {
             long at)
             implements GuardStep {}
 
+    /** The services announce a heartbeat with that lease. A shorter one counts at once. */
+    record Announced(String node, Incarnation incarnation, Duration lease) implements GuardStep {}
+
     /** The process of the services has ended, and the guard goes on. */
     record ServicesEnded(String node, Incarnation incarnation, long at) implements GuardStep {}
 

@@ -4,6 +4,7 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.Evidence;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
+import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
@@ -34,6 +35,9 @@ public final class ServingIsSpared extends Invariant {
     /** By node, the guests that served when its promises were ended in a repaired cluster. */
     private final Map<String, List<String>> ended = new HashMap<>();
 
+    /** By offset. A heartbeat that waited for a stalled log tells of the time at which it was sent. */
+    private final Map<Long, Long> sentAt = new HashMap<>();
+
     private final Set<String> owedAStart = new HashSet<>();
 
     @Override
@@ -45,6 +49,11 @@ public final class ServingIsSpared extends Invariant {
     @Override
     public void guard(GuardStep step) {
         history.take(step);
+    }
+
+    @Override
+    public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
+        sentAt.put(offset, sentNanos);
     }
 
     @Override
@@ -72,6 +81,10 @@ public final class ServingIsSpared extends Invariant {
     private void judgeEnd(Decision decision, ClusterState state, NodeState node, long inputNanos) {
         Duration silence = Majority.provenByWitnesses(
                 decision.cause().evidence().stream().map(Evidence::proven).toList());
+        long knownAt = state.nodes().values().stream()
+                .filter(NodeState::isLive)
+                .mapToLong(witness -> sentAt.getOrDefault(witness.lastOffset(), inputNanos))
+                .reduce(inputNanos, Math::min);
         List<GuestState> wanted = state.guests().values().stream()
                 .filter(guest -> guest.isWanted() && !guest.isPassiveOn(node.name()))
                 .filter(guest -> guest.mayRunOn(node.name())
@@ -82,7 +95,7 @@ public final class ServingIsSpared extends Invariant {
                 .filter(guest -> guest.phase() instanceof GuestPhase.Running running
                         && running.runner().node().equals(node.name())
                         && running.answering()
-                        && history.hasAnsweredSince(running.runner(), inputNanos - KNOWN_AFTER))
+                        && history.hasAnsweredSince(running.runner(), knownAt - KNOWN_AFTER))
                 .filter(guest -> !ServiceHistory.hasMirror(guest) || silence.compareTo(WRITES_WAIT) < 0)
                 .toList();
         String says = decision.event().summary();

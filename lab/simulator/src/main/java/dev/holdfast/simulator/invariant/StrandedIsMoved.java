@@ -88,6 +88,11 @@ public final class StrandedIsMoved extends Invariant {
             return true;
         }
         long silent = Math.min(history.silence(runner), silence(node));
+        // A fault that begins late must last, because a failover then loses much.
+        boolean isLate = silence(node) - silent > ServiceHistory.MOST_LOSS.toNanos() * 7 / 8;
+        if (isLate && silent < withDrift(ServiceHistory.MOST_LOSS)) {
+            return false;
+        }
         return history.hangs(runner)
                 ? !history.isUnprobed(runner)
                         && silent > withDrift(guest.spec().probe().timing().startWithin())

@@ -14,6 +14,7 @@ import dev.holdfast.core.promise.OutsideProbe;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.simulator.invariant.GuardStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,6 +49,7 @@ final class GuardConnection implements Beating.PromisingGuard {
 
     @Override
     public Optional<GuardReport> beforeHeartbeat(HeartbeatNotice notice) {
+        life.world.invariants.guard(new GuardStep.Announced(life.machine.name, life.incarnation(), notice.lease()));
         return !isLost() && guard.accepts(new GuardInput.Announce(life.client, life.incarnation(), notice))
                 ? Optional.of(guard.links.report().with(probeOthers(), life.machine.starts.crashes()))
                 : Optional.empty();

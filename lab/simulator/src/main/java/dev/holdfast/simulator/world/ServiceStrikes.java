@@ -6,6 +6,7 @@ import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,10 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
                 machine.powerOn();
             });
         } else {
+            if (isDisarmed && lasts >= untilDeadline) {
+                // Rule R5: the deadline of a disarmed guard is near, so it ends its guests when it goes on.
+                world.invariants.guard(new GuardStep.GivenUp(machine.name, machine.guard.state().guarded().incarnation()));
+            }
             machine.suspend(
                     Math.max(1, isDisarmed ? lasts : Math.min(lasts, machine.life.coveredUntil() - world.now())));
         }

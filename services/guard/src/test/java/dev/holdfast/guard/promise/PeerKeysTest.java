@@ -3,12 +3,16 @@ package dev.holdfast.guard.promise;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.guest.GuestLimit;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +50,19 @@ class PeerKeysTest {
     @Test
     void aDatagramArrivesAsItWasSent() {
         assertThat(a.verify(fromB(YES))).contains(new PeerKeys.Verified("b", YES));
+    }
+
+    @Test
+    void theRunsThatServeArriveBesideTheAskWithTheSameTime() {
+        Datagram ask = datagram(Datagram.Kind.ASK, 0, 5);
+        List<Long> most = LongStream.rangeClosed(1, GuestLimit.MOST).boxed().toList();
+        Datagram serving = new Datagram(Datagram.Kind.SERVING, 0, ask.ask(), new ServingRuns(most, ofSeconds(3)));
+        Datagram none = new Datagram(Datagram.Kind.SERVING, 1, ask.ask(), ServingRuns.NONE);
+
+        assertThat(a.verify(fromB(serving))).contains(new PeerKeys.Verified("b", serving));
+        assertThat(a.verify(fromB(none))).contains(new PeerKeys.Verified("b", none));
+        assertThat(a.verify(fromB(ask))).contains(new PeerKeys.Verified("b", ask));
+        assertThat(a.verify(fromB(serving))).as("sent again").isEmpty();
     }
 
     @Test

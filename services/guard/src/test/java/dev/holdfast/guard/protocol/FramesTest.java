@@ -16,6 +16,7 @@ import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.promise.PeerPaths;
 import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServingRuns;
 import dev.holdfast.core.roles.NodeRoles;
 import dev.holdfast.host.clock.ClockReading;
 import dev.holdfast.host.clock.TimeLeft;
@@ -128,7 +129,8 @@ class FramesTest {
                 new Reply.Promises(new PromiseStatus(
                         new GuardReport(
                                 Map.of("b", new HeardGuard(true, Duration.ZERO, ServicesState.RUNNING, null, null),
-                                        "c", new HeardGuard(false, SECOND, ServicesState.RESTARTING, INCARNATION, SECOND)),
+                                        "c", new HeardGuard(false, SECOND, ServicesState.RESTARTING, INCARNATION, SECOND)
+                                                .withGuests(new ServingRuns(List.of(3L, 9L), SECOND), List.of())),
                                 true, Map.of("b", new PeerPaths(1, List.of("10.1.0.2"))), new GuardContact("key", List.of())),
                         SECOND, Duration.ZERO, true)));
     }

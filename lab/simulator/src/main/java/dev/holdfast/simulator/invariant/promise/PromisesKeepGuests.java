@@ -111,6 +111,11 @@ public final class PromisesKeepGuests extends Invariant {
             case GuardStep.ServicesEnded(String node, Incarnation incarnation, long at) ->
                 of(node, incarnation).awaySince = Math.min(at, of(node, incarnation).awaySince);
             case GuardStep.GivenUp(String node, Incarnation incarnation) -> of(node, incarnation).mayEnd = true;
+            case GuardStep.Announced(String node, Incarnation incarnation, Duration lease)
+                    when !lease.equals(of(node, incarnation).lease) -> {
+                of(node, incarnation).promises = new ReceivedPromises();
+                of(node, incarnation).fedUntil = 0;
+            }
             case GuardStep.Expired expired -> expired(expired);
             default -> {}
         }

@@ -11,6 +11,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,9 +42,14 @@ public enum GuestService {
     /** The mirror's link may still work, on another network than the log. */
     WRITES_MAY_WAIT,
     WRITES_WAIT,
+    /** It has just stopped serving, on a node that has long been silent. A failover would lose much, and the fault may pass. */
+    INTERRUPTED,
     DISK_HANGS,
     DEAD_OR_CUT_OFF,
     SILENT;
+
+    /** What a guest that may serve loses at most, unless a person decides. */
+    public static final Duration MOST_LOSS = Duration.ofMinutes(2);
 
     /** How long services that restart are waited for. A guest that fails over then still loses less than 2 minutes. */
     public static final Duration WHILE_RESTARTING = Duration.ofSeconds(90);
@@ -56,6 +62,7 @@ public enum GuestService {
             case UNKNOWN -> Reason.of("guard-too-old", "its guard is too old to say whether it serves");
             case UNCONFIRMED -> Reason.of("guest-unconfirmed", "it was not answering when its node fell silent");
             case WRITES_MAY_WAIT -> Reason.of("writes-may-wait", "its writes may wait for its mirror");
+            case INTERRUPTED -> Reason.of("guest-interrupted", "it has just ended or lost its carrier, or its disk hangs");
             case WRITES_WAIT -> Reason.of("writes-wait", "its writes wait for its mirror");
             case DISK_HANGS -> Reason.of("guest-disk-hangs", "its disk hangs");
             case DEAD_OR_CUT_OFF -> Reason.of("dead-or-cut-off", "it has ended, or its network has no carrier");
@@ -65,7 +72,7 @@ public enum GuestService {
 
     /** Whether it is ended only if it can then start elsewhere. */
     public boolean mayServe() {
-        return this == SERVES || this == UNKNOWN || this == UNCONFIRMED || this == WRITES_MAY_WAIT;
+        return this == SERVES || this == UNKNOWN || this == UNCONFIRMED || this == WRITES_MAY_WAIT || this == INTERRUPTED;
     }
 
     /** Whether it is a reason to fence the node. */
@@ -103,15 +110,33 @@ public enum GuestService {
         if (runner == null || serving != null && !serving.has(runner.epoch())) {
             // A planned stop or move may be under way, which loses nothing if the node comes back.
             GuestService ifPlanned = isOverdue ? STALLED : PENDING;
-            return guest.phase() instanceof GuestPhase.Running ? DEAD_OR_CUT_OFF : ifPlanned;
+            return guest.phase() instanceof GuestPhase.Running ? whenUnlisted(state, node, serving) : ifPlanned;
         }
         if (services == ServicesState.DISK_HANGS) {
-            return DISK_HANGS;
+            return isSilentFor.test(MOST_LOSS) ? INTERRUPTED : DISK_HANGS;
         }
         if (isSilent(state, node, guest, runner)) {
             return SILENT;
         }
         return isOverdue ? whenOverdue(guest, services, serving != null) : SERVES;
+    }
+
+    private static GuestService whenUnlisted(ClusterState state, NodeState node, @Nullable ServingRuns serving) {
+        boolean isLateAndBrief = serving != null
+                && serving.since().minus(node.sentAt()).compareTo(MOST_LOSS) > 0
+                && PromiseRules.lastHeardAt(state, node).minus(serving.since()).compareTo(MOST_LOSS) < 0;
+        return isLateAndBrief ? INTERRUPTED : DEAD_OR_CUT_OFF;
+    }
+
+    /** Whether the guest's node is silent, and its guard says that the guest serves. */
+    public static boolean servesOnPromises(ClusterState state, GuestState guest, Runner runner) {
+        NodeState node = state.node(runner.node());
+        return state.hasRules(RulesVersion.V5)
+                && node.liveness() == Liveness.SUSPECT
+                && !node.promisesEnded()
+                && PromiseRules.servicesOf(state, node).isPresent()
+                && servingRuns(state, node).isPresent()
+                && of(state, node, guest) == SERVES;
     }
 
     private static Duration timeout(ServicesState services) {
@@ -170,15 +195,15 @@ public enum GuestService {
     private static Stream<HeardGuard> reports(ClusterState state, NodeState node) {
         return state.nodes().values().stream()
                 .filter(NodeState::isLive)
-                .flatMap(witness -> Stream.ofNullable(PromiseRules.heardBy(witness, node.name())))
-                // A witness that has lost its paths still has the word of an earlier incarnation.
-                .filter(heard -> heard.incarnation() == null || heard.incarnation().equals(node.incarnation()));
+                .flatMap(witness -> Stream.ofNullable(PromiseRules.heardBy(witness, node.name())));
     }
 
     /** The newest word of the node's guard on its guests, also if that guard is no longer heard. */
     public static Optional<ServingRuns> servingRuns(ClusterState state, NodeState node) {
         return reports(state, node)
                 .filter(heard -> heard.serving() != null)
+                // A witness that has lost its paths still has the word of an earlier incarnation.
+                .filter(heard -> heard.incarnation() == null || heard.incarnation().equals(node.incarnation()))
                 .map(HeardGuard::serving)
                 .max(Comparator.comparing(ServingRuns::since));
     }

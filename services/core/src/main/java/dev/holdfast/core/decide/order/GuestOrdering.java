@@ -1,5 +1,6 @@
 package dev.holdfast.core.decide.order;
 
+import dev.holdfast.core.decide.membership.GuestService;
 import dev.holdfast.core.guest.DurationText;
 import dev.holdfast.core.plan.GuestPlan;
 import dev.holdfast.core.reason.Reason;
@@ -64,7 +65,7 @@ public final class GuestOrdering {
         return state.guests().get(name) instanceof GuestState guest
                 && guest.phase() instanceof GuestPhase.Running running
                 && running.answering()
-                && state.node(running.runner().node()).isLive()
+                && (state.node(running.runner().node()).isLive() || GuestService.servesOnPromises(state, guest, running.runner()))
                 && !GuestHolds.isToStop(state, guest);
     }
 

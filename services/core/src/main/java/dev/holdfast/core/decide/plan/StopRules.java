@@ -2,12 +2,14 @@ package dev.holdfast.core.decide.plan;
 
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Turn;
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.decide.start.Starts;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.PlanProgress;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.plan.ClusterStop.Stage;
 import dev.holdfast.core.plan.UpsStatus;
@@ -151,12 +153,16 @@ final class StopRules {
         return isManaged
                 && guest.runners().stream()
                         .map(runner -> state.node(runner.node()))
-                        .anyMatch(StopRules::isWaitedFor);
+                        .anyMatch(node -> isWaitedFor(state, node));
     }
 
-    /** A suspect node is soon back or fenced, unless it is disarmed. */
-    private static boolean isWaitedFor(NodeState node) {
-        boolean isSoonDecided = node.liveness() == Liveness.SUSPECT && !node.isDisarmed();
+    /** A suspect node is soon back or fenced, unless it is disarmed, or is kept on promises. */
+    private static boolean isWaitedFor(ClusterState state, NodeState node) {
+        boolean isKept = state.hasRules(RulesVersion.V5)
+                && !node.promisesEnded()
+                && PromiseRules.servicesOf(state, node).isPresent()
+                && PromiseRules.isSilentFor(state, node, PromiseRules.WITHOUT_HEARTBEATS);
+        boolean isSoonDecided = node.liveness() == Liveness.SUSPECT && !node.isDisarmed() && !isKept;
         return node.isLive() || isSoonDecided;
     }
 

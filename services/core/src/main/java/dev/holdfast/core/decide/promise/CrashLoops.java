@@ -10,6 +10,7 @@ import dev.holdfast.core.promise.CrashCount;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,22 +43,25 @@ public final class CrashLoops {
         } else if (node.unstable() && othersCrashToo) {
             decide(turn, node, false, Reason.of("others-crash-too", "the processes of other nodes crash too"));
         } else if (node.unstable() && isNeeded) {
-            decide(turn, node, false, Reason.of("last-resort", "a guest that is down can start nowhere else"));
+            decide(turn, node, false, Reason.of("last-resort", "a guest that is down may need it"));
         } else if (node.unstable() && node.crashes() == 0) {
             decide(turn, node, false, Reason.of("crash-loop-over", "its process has not crashed for %s", window));
         }
     }
 
     private static boolean isLastResort(ClusterState state, @Nullable GuestState guest, String node) {
-        if (guest == null || !guest.isWanted() || !guest.runners().isEmpty() || guest.lastWriter() == null) {
+        if (guest == null || !guest.isWanted() || guest.lastWriter() == null || !guest.allows(node)) {
             return false;
         }
         String writer = guest.lastWriter().node();
+        boolean runs = guest.runners().stream().anyMatch(run -> state.node(run.node()).isLive());
         boolean startsInPlace = !writer.equals(node) && guest.hasNewestVolumeOn(writer) && state.node(writer).takesGuests();
-        return (guest.replicas().containsKey(node) || guest.hasNewestVolumeOn(node))
-                && guest.allows(node)
-                && !startsInPlace
-                && Candidates.of(state, guest, node).best() == null;
+        if (runs || startsInPlace || !(guest.replicas().containsKey(node) || guest.hasNewestVolumeOn(node))) {
+            return false;
+        }
+        boolean hasNewestCopy = guest.isMirroredOn(node) && !state.node(writer).isLive();
+        boolean waitsForAPerson = guest.waiting() != null && state.node(writer).liveness() == Liveness.FENCED;
+        return hasNewestCopy || waitsForAPerson || Candidates.of(state, guest, node).best() == null;
     }
 
     private static void decide(Turn turn, NodeState node, boolean isUnstable, Reason reason) {

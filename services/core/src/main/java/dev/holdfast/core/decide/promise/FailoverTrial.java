@@ -42,6 +42,8 @@ final class FailoverTrial {
         Duration now = Collections.max(List.of(
                 PromiseRules.lastHeardAt(state, silent), silent.sentAt().plus(OnPromises.silence(state, silent))));
         Turn trial = new Turn(Fencing.supposed(turn, silent, now.plus(runsFor)), turn.input());
+        // The fence ends the doubt about the log, if it was only this node that had not been heard since.
+        trial.observe(fenced -> fenced.withFrozen(null));
         for (String name : Agenda.of(trial.state())) {
             int steps = 0;
             while (steps < STEPS

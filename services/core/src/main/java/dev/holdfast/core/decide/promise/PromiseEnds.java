@@ -42,9 +42,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PromiseEnds {
 
-    /** What a guest that serves may lose for the sake of another. */
-    public static final Duration MOST_LOSS = Duration.ofMinutes(2);
-
     /** From the decision until the guards have heard of it. */
     private static final Duration DELIVERY = Duration.ofSeconds(2);
 
@@ -103,7 +100,7 @@ public final class PromiseEnds {
             return Optional.empty();
         }
         // Spares the trial for as long as a person is awaited.
-        if (PromiseRules.isSilentFor(state, node, MOST_LOSS) && serving.stream().anyMatch(guest -> !isMirrored(state, guest))) {
+        if (PromiseRules.isSilentFor(state, node, GuestService.MOST_LOSS) && serving.stream().anyMatch(guest -> !isMirrored(state, guest))) {
             return Optional.empty();
         }
         FailoverTrial trial = new FailoverTrial(turn, node, runsFor);
@@ -134,7 +131,7 @@ public final class PromiseEnds {
     private static boolean survives(FailoverTrial trial, String guest) {
         return trial.target(guest).isPresent()
                 && trial.loss(guest)
-                        .filter(loss -> loss.compareTo(MOST_LOSS) <= 0)
+                        .filter(loss -> loss.compareTo(GuestService.MOST_LOSS) <= 0)
                         .isPresent();
     }
 

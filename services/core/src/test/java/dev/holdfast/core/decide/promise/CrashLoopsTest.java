@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.decide.Cluster;
 import dev.holdfast.core.decide.Guests;
+import dev.holdfast.core.decide.MirroredCluster;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.health.ClusterHealth;
@@ -87,5 +88,18 @@ class CrashLoopsTest {
         assertThat(cluster.events(NodeEvent.StabilityChanged.class))
                 .extracting(NodeEvent.StabilityChanged::unstable)
                 .containsExactly(true, false, true);
+    }
+
+    @Test
+    void aVmFailsOverToItsMirrorOnAnUnstableNode() {
+        Cluster mirrored = MirroredCluster.withDisk(MirroredCluster.SMALL, Guests.PATIENT);
+        mirrored.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "ann"));
+        mirrored.machine("c").guard = new GuardReport(Map.of(), true, Map.of(), null, 4);
+        mirrored.beatsFor(Duration.ofSeconds(1));
+        assertThat(mirrored.node("c").unstable()).isTrue();
+
+        mirrored.crashUntilFenced("a");
+
+        assertThat(mirrored.last(GuestEvent.PromoteReplica.class).node()).isEqualTo("c");
     }
 }

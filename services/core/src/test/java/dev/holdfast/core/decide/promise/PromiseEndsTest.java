@@ -15,6 +15,7 @@ import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.event.GuestEvent.PromoteReplica;
 import dev.holdfast.core.event.NodeEvent.PromisesEnded;
 import dev.holdfast.core.event.NodeEvent.PromisesRestored;
+import dev.holdfast.core.event.PlanEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.health.Finding;
@@ -24,6 +25,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
+import dev.holdfast.core.plan.ClusterStop;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.promise.GuardReport;
@@ -454,5 +456,58 @@ class PromiseEndsTest {
         alerts.passes(1);
 
         assertThat(alerts.messages()).anyMatch(message -> message.body().contains("fence end-promises a"));
+    }
+
+    @Test
+    void afterALongSilenceOnlyAFaultThatLastsCostsAllThatWasWritten() {
+        runOnA("db", null, "b");
+        pass(200);
+        notServing.add("db");
+        pass(10);
+        assertThat(findings().getFirst().says()).startsWith("Guest db does not serve on a");
+        notServing.clear();
+        services = ServicesState.DISK_HANGS;
+        pass(10);
+        services = ServicesState.RESTARTING;
+
+        notServing.add("db");
+
+        assertEndsAfter(120);
+    }
+
+    @Test
+    void aDeadGuestFailsOverAlthoughTheClusterIsFrozenUntilItsNodeIsFenced() {
+        runOnA("db", null, "b");
+        pass(5);
+        cluster.logLoses(3);
+        pass(20);
+        assertThat(cluster.state().frozen()).isNotNull();
+
+        notServing.add("db");
+        pass(2);
+
+        assertFailsOver("db");
+    }
+
+    @Test
+    void aGuestOnAnotherNodeStartsAfterOneThatServesOnPromises() {
+        runOnA("db", null, "b");
+        pass(5);
+
+        cluster.declare(Guests.namedOn("web", "b").with(GuestSpec::requires, List.of("db")));
+
+        assertThat(cluster.guest("web").mayRunOn("b")).isTrue();
+    }
+
+    @Test
+    void aStopOfTheClusterDoesNotWaitForANodeThatIsKept() {
+        runOnA("db", null, "b");
+        pass(5);
+        cluster.ask(new OperatorCommand.StopCluster(false));
+
+        pass(30);
+
+        assertThat(cluster.state().plans().stop().stage()).isEqualTo(ClusterStop.Stage.STOPPED);
+        assertThat(cluster.last(PlanEvent.StopChanged.class).summary()).contains("db");
     }
 }
