@@ -181,6 +181,8 @@ final class RealStage {
                 Thread.sleep(stall.time());
                 cluster.healLinks();
             }
+            // A new cluster has the newest rules.
+            case Action.RegisterSchemas register -> { }
             case Action.Crash crash -> {
                 List<NodeProcess> guest = cluster.guestProcesses(cluster.owner());
                 assertThat(guest).isNotEmpty();

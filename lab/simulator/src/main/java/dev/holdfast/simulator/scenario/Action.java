@@ -103,6 +103,9 @@ public sealed interface Action {
     /** A guest is declared, or its specification changed, as by {@code guest add}. */
     record Declare(GuestSpec spec) implements Action {}
 
+    /** The rules of this release come into force. A scripted cluster begins with those of the first. */
+    record RegisterSchemas() implements Action {}
+
     /** An operator's command. It waits until the log takes it, as a person would. */
     record Ask(OperatorCommand.Request request) implements Action {}
 }

@@ -93,8 +93,12 @@ public final class Commands {
                 (cast, given) -> List.of(new Action.Stop(cast.node(given[0]))));
         verb("node start NODE", "a stopped node is started",
                 (cast, given) -> List.of(new Action.Start(cast.node(given[0]))));
+        verb("schemas register", "the rules of this release come into force, instead of those of the first",
+                (cast, given) -> List.of(new Action.RegisterSchemas()));
         verb("fence confirm NODE", "a person has seen it without power",
                 (cast, given) -> asked(new OperatorCommand.ConfirmOff(cast.node(given[0]))));
+        verb("fence end-promises NODE", "a person gives up a node that runs on promises",
+                (cast, given) -> asked(new OperatorCommand.EndPromises(cast.node(given[0]), false)));
         verb("fence test NODE --level LEVEL", "its guests move away, and its power is cut and restored",
                 (cast, given) -> asked(new OperatorCommand.TestFencing(cast.node(given[0]), given[1])));
         verb("fence off NODE", "a person has its power cut",

@@ -101,6 +101,7 @@ public final class ScriptedRun {
             case Action.StallLog stall -> { }
             case Action.Crash crash -> { }
             case Action.Declare declare -> { }
+            case Action.RegisterSchemas register -> { }
             case Action.Ask ask -> { }
         }
     }
@@ -142,6 +143,7 @@ public final class ScriptedRun {
             case Action.HostIs host -> cluster.hostIs(host.node(), host.capacity(), host.ups());
             case Action.Uses uses -> cluster.uses(uses.guest(), uses.usage());
             case Action.Declare declare -> cluster.declare(declare.spec());
+            case Action.RegisterSchemas register -> cluster.raiseRules();
             case Action.Ask ask -> cluster.ask(ask.request());
         }
     }

@@ -1,8 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Story;
-import dev.holdfast.simulator.world.engine.Coverage;
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.decide.membership.Departure;
 import dev.holdfast.core.fence.FenceLevel;
 import dev.holdfast.core.fence.FencingSettings;
@@ -10,6 +7,8 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.core.node.ShutdownPolicy;
@@ -21,6 +20,9 @@ import dev.holdfast.simulator.invariant.NothingFails;
 import dev.holdfast.simulator.invariant.Run;
 import dev.holdfast.simulator.invariant.Violation;
 import dev.holdfast.simulator.mutation.Parts;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Coverage;
+import dev.holdfast.simulator.world.engine.Story;
 import dev.holdfast.simulator.world.power.PowerSetup;
 import dev.holdfast.simulator.world.power.Rack;
 import java.time.Duration;
@@ -325,6 +327,11 @@ public final class SteadyCluster {
     public void ask(OperatorCommand.Request request) {
         onceTheLogTakesIt(() -> world.log.write(world.log.operator, request.target(), new OperatorCommand(
                 nextId(), "operator", "scripted", Instant.EPOCH, request)));
+    }
+
+    public void raiseRules() {
+        world.hasNewestRules = true;
+        onceTheLogTakesIt(() -> world.log.write(world.log.settings, RaiseRules.KEY, new RaiseRules(RulesVersion.NEWEST, "operator")));
     }
 
     public void failMoves(String guest, int count) {

@@ -71,6 +71,11 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
                 .map(GuestService::reason);
     }
 
+    /** What is known of the copies of its guests. Snapshots need the services, but not the log. */
+    public String replication() {
+        return services == ServicesState.RUNNING ? "may not be replicated" : "are not replicated";
+    }
+
     /** What a person can do about a node that is kept, and what that costs. */
     public String remedy() {
         return "to fail its guests over, run 'fence end-promises " + node
@@ -128,7 +133,7 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
                         + exact(fencedIn);
         return isKept
                 ? Finding.warning(
-                        Finding.Area.NODE, node, says + ". They are not replicated" + rest, advice() + "; " + remedy())
+                        Finding.Area.NODE, node, says + ". They " + replication() + rest, advice() + "; " + remedy())
                 : Finding.warning(Finding.Area.NODE, node, says + fence + rest, advice());
     }
 

@@ -235,7 +235,7 @@ final class AlertWords {
                     "It has been silent several times in the last minutes. See logs/node.log on " + node.name() + ".");
         }
         if (promised.get().isKept()) {
-            lines.add("Its guests run on, and are not replicated. If it cannot be repaired soon: "
+            lines.add("Its guests run on, and " + promised.get().replication() + ". If it cannot be repaired soon: "
                     + promised.get().remedy() + ".");
         }
         Duration fencedIn = promised.get().fencedIn();

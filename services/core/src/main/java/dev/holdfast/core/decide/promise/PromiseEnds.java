@@ -10,6 +10,7 @@ import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Majority;
+import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
@@ -99,8 +100,10 @@ public final class PromiseEnds {
         if (needy.isEmpty() || !PromiseRules.isSilentFor(state, node, wait) || !canBeFenced(state, node)) {
             return Optional.empty();
         }
-        // Spares the trial for as long as a person is awaited.
-        if (PromiseRules.isSilentFor(state, node, GuestService.MOST_LOSS) && serving.stream().anyMatch(guest -> !isMirrored(state, guest))) {
+        // Spares the trial for as long as a person is awaited. Services that run may still replicate.
+        boolean areCopiesOld = PromiseRules.isSilentFor(state, node, GuestService.MOST_LOSS)
+                && !PromiseRules.servicesOf(state, node).equals(Optional.of(ServicesState.RUNNING));
+        if (areCopiesOld && serving.stream().anyMatch(guest -> !isMirrored(state, guest))) {
             return Optional.empty();
         }
         FailoverTrial trial = new FailoverTrial(turn, node, runsFor);

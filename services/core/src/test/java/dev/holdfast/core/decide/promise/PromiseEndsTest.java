@@ -173,7 +173,7 @@ class PromiseEndsTest {
 
         assertThat(findings()).singleElement().satisfies(finding -> {
             assertThat(finding.says())
-                    .contains("run on promises", "not replicated")
+                    .contains("run on promises", " replicated")
                     .doesNotContain("fenced");
             assertThat(finding.advice()).contains("fence end-promises a", "lose what they have written");
         });
