@@ -36,7 +36,7 @@ class VerbCostsTest {
             "guest add, guest set, guest import, guest create",
             MEANS_IT,
             """
-            down, security enable, fence confirm, guest stop, guest disable, guest remove, guest rename, guest clear,
+            down, security enable, fence confirm, fence end-promises, guest stop, guest disable, guest remove, guest rename, guest clear,
             guest rollback, guest reset, guest power-button, cluster stop, cluster start, disarm, arm, balance,
             guest accept-loss, accept-loss, backup restore, links cut, links silence, links delay""",
             FREE,

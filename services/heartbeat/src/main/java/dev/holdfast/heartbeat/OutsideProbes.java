@@ -110,7 +110,8 @@ public final class OutsideProbes implements AutoCloseable {
         return !runner.node().equals(node)
                 && switch (spec.probe()) {
                     case ProbeSpec.Tcp _, ProbeSpec.Http _, ProbeSpec.Rdp _ -> true;
-                    case ProbeSpec.Sql sql -> sql.url().contains("${address}") && !sql.url().contains("${volume}");
+                    case ProbeSpec.Sql sql ->
+                        sql.url().contains("${address}") && !sql.url().contains("${volume}");
                     case ProbeSpec.Command _, ProbeSpec.Agent _ -> false;
                 };
     }
@@ -132,7 +133,8 @@ public final class OutsideProbes implements AutoCloseable {
     private void ask(Target target, GuestSpec spec) {
         try {
             // A guest that refuses the probe is alive.
-            boolean answers = !(probes.computeIfAbsent(target, _ -> probeOf(target, spec)).ask() instanceof ProbeResult.Failing);
+            boolean answers =
+                    !(probes.computeIfAbsent(target, _ -> probeOf(target, spec)).ask() instanceof ProbeResult.Failing);
             known.computeIfPresent(target, (_, before) -> before.after(answers, isLive(target), clock.get()));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -144,7 +146,8 @@ public final class OutsideProbes implements AutoCloseable {
     /** The paths of the guest's own node are not known here. */
     private static Probe probeOf(Target target, GuestSpec spec) {
         Runner runner = target.runner();
-        Placeholders values = new Placeholders(spec.name(), "", target.address(), target.port(), runner.node(), runner.epoch(), "", "");
+        Placeholders values = new Placeholders(
+                spec.name(), "", target.address(), target.port(), runner.node(), runner.epoch(), "", "");
         try {
             return Probe.of(spec, values, null);
         } catch (InvalidGuestSpec incomplete) {

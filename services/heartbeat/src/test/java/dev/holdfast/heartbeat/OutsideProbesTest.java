@@ -113,4 +113,17 @@ class OutsideProbesTest implements OutsideProbes.Cluster {
 
         assertThat(probes.silent()).isEmpty();
     }
+
+    @Test
+    void failuresThatBeginLongAfterTheLastHeartbeatMustLastTwoMinutes() throws IOException {
+        liveness = Liveness.SUSPECT;
+        pass(130);
+        service.close();
+
+        pass(118);
+        assertThat(probes.silent()).isEmpty();
+        pass(6);
+
+        assertThat(probes.silent()).containsKey("a");
+    }
 }

@@ -29,6 +29,9 @@ public sealed interface GuardStep {
     /** The process of the services has ended, and the guard goes on. */
     record ServicesEnded(String node, Incarnation incarnation, long at) implements GuardStep {}
 
+    /** The guard tells the others that a disk of its guests hangs. */
+    record DiskHangs(String node, Incarnation incarnation) implements GuardStep {}
+
     /** The services stand still for up to so long. */
     record ServicesPaused(String node, Incarnation incarnation, long nanos) implements GuardStep {}
 

@@ -12,6 +12,7 @@ import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.promise.GuardContact;
 import dev.holdfast.core.promise.GuardReport;
 import dev.holdfast.core.promise.HeardGuard;
+import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
 import java.util.HashMap;
@@ -85,6 +86,9 @@ final class GuardLinks {
 
     void send(Ask ask) {
         long sentAt = world.now();
+        if (ask.services() == ServicesState.DISK_HANGS) {
+            world.invariants.guard(new GuardStep.DiskHangs(machine.name, ask.incarnation()));
+        }
         for (String voter : peers.voters()) {
             GuardProcess other = world.machine(voter).guard;
             if (other != null) {

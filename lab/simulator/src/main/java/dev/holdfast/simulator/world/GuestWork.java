@@ -1,6 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.GuestDuty;
 import dev.holdfast.core.agent.GuestHost;
 import dev.holdfast.core.agent.GuestRunner;
@@ -14,6 +13,8 @@ import dev.holdfast.core.probe.LifeSign;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.fault.Fault;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Trap;
 import dev.holdfast.simulator.world.storage.Content;
 import dev.holdfast.simulator.world.storage.Volume;
 import java.util.ArrayDeque;

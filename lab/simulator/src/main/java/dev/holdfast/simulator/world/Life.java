@@ -1,6 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.Beating;
 import dev.holdfast.core.agent.Feeder;
 import dev.holdfast.core.agent.GuestHost;
@@ -28,6 +27,8 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Trap;
 import dev.holdfast.simulator.world.log.Logged;
 import dev.holdfast.simulator.world.log.Published;
 import dev.holdfast.simulator.world.log.Reader;

@@ -1,13 +1,14 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Clock;
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.PowerStep;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Clock;
+import dev.holdfast.simulator.world.engine.Trap;
 import dev.holdfast.simulator.world.power.Supply;
 import dev.holdfast.simulator.world.storage.Disk;
 import java.time.Duration;

@@ -40,7 +40,7 @@ record PlanStrikes(World world, Requests requests, Chance chance) {
             case 1 -> requests.ask(new OperatorCommand.RebootCluster(null, chance.oneIn(2)));
             case 2 ->
                 battery(chance.oneIn(2) ? world.machines : List.of(machine), chance.of(List.of(UpsStatus.values())));
-            case 3, 4 -> Beginning.declare(world, requests.someGuest(chance), chance);
+            case 3, 4 -> Setup.declare(world, requests.someGuest(chance), chance);
             default -> {
                 IntStream.range(0, 8)
                         .forEach(_ -> world.usage.put(requests.someGuest(chance), new Usage(chance.below(8000), 0)));

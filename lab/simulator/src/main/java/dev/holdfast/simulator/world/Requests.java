@@ -59,7 +59,7 @@ public final class Requests {
             case 22 -> ask(new OperatorCommand.EndGuestMaintenance(guest));
             default -> {
                 ask(new OperatorCommand.RemoveGuest(guest, chance.oneIn(3)));
-                world.in(chance.millis(500, 5_000), () -> Beginning.declare(world, guest, chance));
+                world.in(chance.millis(500, 5_000), () -> Setup.declare(world, guest, chance));
             }
         }
     }

@@ -91,7 +91,8 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
         } else {
             if (isDisarmed && lasts >= untilDeadline) {
                 // Rule R5: the deadline of a disarmed guard is near, so it ends its guests when it goes on.
-                world.invariants.guard(new GuardStep.GivenUp(machine.name, machine.guard.state().guarded().incarnation()));
+                world.invariants.guard(new GuardStep.GivenUp(
+                        machine.name, machine.guard.state().guarded().incarnation()));
             }
             machine.suspend(
                     Math.max(1, isDisarmed ? lasts : Math.min(lasts, machine.life.coveredUntil() - world.now())));

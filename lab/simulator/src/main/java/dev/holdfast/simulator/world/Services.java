@@ -1,6 +1,7 @@
 package dev.holdfast.simulator.world;
 
 import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Trap;
 import java.util.ArrayList;
 import java.util.List;
 

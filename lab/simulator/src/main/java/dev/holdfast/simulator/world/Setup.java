@@ -1,6 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.fence.FencingSettings;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -11,9 +10,12 @@ import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.RestartPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ClusterSettings;
+import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.node.NonVoter;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.simulator.world.engine.Chance;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -100,5 +102,13 @@ final class Setup {
                 .set(GuestSpec::replication, plain.replication().with(
                         ReplicationPolicy::mode, chance.oneIn(3) ? ReplicationPolicy.Mode.SNAPSHOTS : ReplicationPolicy.Mode.SYNCHRONOUS))
                 .build();
+    }
+
+    /** Somebody declares the guest. */
+    static void declare(World world, String guest, Chance chance) {
+        GuestSpec spec = world.hasMachines ? machine(guest, chance) : guest(guest, chance);
+        world.log.write(world.log.specs, guest, new GuestSpecChange(
+                "declare-" + guest + "-" + world.log.specs.end(), "somebody", "simulated", Instant.EPOCH,
+                world.hasPlans ? PlanStrikes.withRules(spec, chance) : spec));
     }
 }

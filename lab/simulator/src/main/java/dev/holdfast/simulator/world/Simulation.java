@@ -202,7 +202,7 @@ public final class Simulation {
             world.chaosEndsAt(world.now() + world.chaosEnds());
         }
         for (String guest : guests) {
-            world.in(setting.millis(500, 6_000), () -> Beginning.declare(world, guest, setting));
+            world.in(setting.millis(500, 6_000), () -> Setup.declare(world, guest, setting));
         }
         world.decider.begin();
         lookAtVolumes();

@@ -1,6 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.core.agent.KnownBeat;
 import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.message.FenceReport;
@@ -8,6 +7,8 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Planned;
+import dev.holdfast.simulator.world.engine.Chance;
+import dev.holdfast.simulator.world.engine.Trap;
 import dev.holdfast.simulator.world.log.Published;
 import dev.holdfast.simulator.world.power.PowerStrikes;
 import dev.holdfast.simulator.world.storage.Disk;

@@ -123,7 +123,8 @@ final class NodeQuestions {
         }
         Optional<OnPromises> kept = OnPromises.of(state, node).filter(OnPromises::isKept);
         if (kept.isPresent()) {
-            return "It is not off, and its guests run on promises; " + kept.get().remedy() + ".";
+            return "It is not off, and its guests run on promises; "
+                    + kept.get().remedy() + ".";
         }
         Duration limit = node.silence().plus(state.settings().timing().margin());
         // Its guard may have outlived its heartbeats.

@@ -66,7 +66,8 @@ public record OnPromises(String node, ServicesState services, Duration fencedIn,
         NodeState node = state.node(running.runner().node());
         return of(state, node)
                 // By time alone: a reader of the published state does not know the rounds of the witnesses.
-                .map(_ -> GuestService.of(state, node, guest, time -> silence(state, node).compareTo(time) >= 0))
+                .map(_ -> GuestService.of(
+                        state, node, guest, time -> silence(state, node).compareTo(time) >= 0))
                 .filter(service -> service.needsFailover() && service != GuestService.UNKNOWN)
                 .map(GuestService::reason);
     }

@@ -38,8 +38,7 @@ public record GuardReport(
      */
     public GuardReport with(Map<String, List<Long>> silent, int crashed) {
         Map<String, HeardGuard> probed = new TreeMap<>(heard);
-        silent.forEach((node, epochs) ->
-                {
+        silent.forEach((node, epochs) -> {
             HeardGuard guard = probed.getOrDefault(node, HeardGuard.NEVER);
             probed.put(node, guard.withGuests(guard.serving(), epochs));
         });

@@ -60,7 +60,8 @@ class CarrierWatchTest {
 
     @Test
     void oneNetworkOfTwoIsEnough() {
-        List<StartOrder> vm = List.of(order(4, null).with(List.of(new Tap("t0", "br0", 0, Tap.NO_VLAN), new Tap("t1", "br1", 0, Tap.NO_VLAN))));
+        List<StartOrder> vm = List.of(order(4, null)
+                .with(List.of(new Tap("t0", "br0", 0, Tap.NO_VLAN), new Tap("t1", "br1", 0, Tap.NO_VLAN))));
 
         assertThat(CarrierWatch.serving(vm, Set.of("br1"))).containsExactly(4L);
         assertThat(CarrierWatch.serving(vm, Set.of("br0", "br1"))).isEmpty();

@@ -13,6 +13,7 @@ public final class PromisesAreKept extends Invariant {
 
     /** The newest heartbeat of each node that the log has taken. */
     private final Map<String, Heartbeat> newest = new HashMap<>();
+
     private final Map<String, Long> newestSentAt = new HashMap<>();
 
     /** The "yes" that ends last. */
@@ -45,7 +46,11 @@ public final class PromisesAreKept extends Invariant {
         // Not by incarnation: a host whose disk went back may repeat one that the log has lost.
         if (sentNanos >= newestSentAt.getOrDefault(beat.node(), 0L)) {
             newestSentAt.put(beat.node(), sentNanos);
-            newest.put(beat.node(), beat);
+            Heartbeat before = newest.put(beat.node(), beat);
+            if (before != null && !before.bootId().equals(beat.bootId())) {
+                // Rule V6: a new guard knows nothing of them, also if it repeats the incarnation.
+                promised.keySet().removeIf(pair -> pair.voter().node().equals(beat.node()));
+            }
         }
         for (String node : beat.guard() == null ? Set.<String>of() : newest.keySet()) {
             GuardStep.Answered yes = promises(beat, node)

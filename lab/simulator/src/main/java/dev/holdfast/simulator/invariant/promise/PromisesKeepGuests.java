@@ -7,7 +7,6 @@ import dev.holdfast.core.fence.CutPurpose;
 import dev.holdfast.core.message.Heartbeat;
 import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.promise.ServicesState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.invariant.GuardStep;
@@ -112,10 +111,11 @@ public final class PromisesKeepGuests extends Invariant {
                 of(node, incarnation).awaySince = Math.min(at, of(node, incarnation).awaySince);
             case GuardStep.GivenUp(String node, Incarnation incarnation) -> of(node, incarnation).mayEnd = true;
             case GuardStep.Announced(String node, Incarnation incarnation, Duration lease)
-                    when !lease.equals(of(node, incarnation).lease) -> {
+            when !lease.equals(of(node, incarnation).lease) -> {
                 of(node, incarnation).promises = new ReceivedPromises();
                 of(node, incarnation).fedUntil = 0;
             }
+            case GuardStep.DiskHangs(String node, Incarnation incarnation) -> of(node, incarnation).hasHungDisk = true;
             case GuardStep.Expired expired -> expired(expired);
             default -> {}
         }
@@ -123,7 +123,6 @@ public final class PromisesKeepGuests extends Invariant {
 
     private void answered(GuardStep.Answered answer) {
         Books books = of(answer.node(), answer.ask().incarnation());
-        books.hasHungDisk |= answer.ask().services() == ServicesState.DISK_HANGS;
         Hearing before = books.hearing.get(answer.voter());
         boolean goesOn = before != null
                 && answer.at() - before.last().at() < GAP

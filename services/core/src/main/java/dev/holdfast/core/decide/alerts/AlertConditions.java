@@ -178,7 +178,8 @@ final class AlertConditions {
         }
         NodeState node = state.node(finding.subject());
         unwell.add(Subject.node(node.name()));
-        if (node.maintenance() && OnPromises.of(state, node).filter(OnPromises::isKept).isEmpty()) {
+        if (node.maintenance()
+                && OnPromises.of(state, node).filter(OnPromises::isKept).isEmpty()) {
             ofMaintenance(node);
             return;
         }

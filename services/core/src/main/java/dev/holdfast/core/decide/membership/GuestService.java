@@ -62,7 +62,8 @@ public enum GuestService {
             case UNKNOWN -> Reason.of("guard-too-old", "its guard is too old to say whether it serves");
             case UNCONFIRMED -> Reason.of("guest-unconfirmed", "it was not answering when its node fell silent");
             case WRITES_MAY_WAIT -> Reason.of("writes-may-wait", "its writes may wait for its mirror");
-            case INTERRUPTED -> Reason.of("guest-interrupted", "it has just ended or lost its carrier, or its disk hangs");
+            case INTERRUPTED ->
+                Reason.of("guest-interrupted", "it has just ended or lost its network, or its disk hangs");
             case WRITES_WAIT -> Reason.of("writes-wait", "its writes wait for its mirror");
             case DISK_HANGS -> Reason.of("guest-disk-hangs", "its disk hangs");
             case DEAD_OR_CUT_OFF -> Reason.of("dead-or-cut-off", "it has ended, or its network has no carrier");
@@ -72,7 +73,11 @@ public enum GuestService {
 
     /** Whether it is ended only if it can then start elsewhere. */
     public boolean mayServe() {
-        return this == SERVES || this == UNKNOWN || this == UNCONFIRMED || this == WRITES_MAY_WAIT || this == INTERRUPTED;
+        return this == SERVES
+                || this == UNKNOWN
+                || this == UNCONFIRMED
+                || this == WRITES_MAY_WAIT
+                || this == INTERRUPTED;
     }
 
     /** Whether it is a reason to fence the node. */
@@ -99,7 +104,8 @@ public enum GuestService {
     }
 
     /** @param isSilentFor whether the node has been silent for so long */
-    public static GuestService of(ClusterState state, NodeState node, GuestState guest, Predicate<Duration> isSilentFor) {
+    public static GuestService of(
+            ClusterState state, NodeState node, GuestState guest, Predicate<Duration> isSilentFor) {
         if (!isNeeded(guest, node.name())) {
             return NOT_NEEDED;
         }
@@ -108,24 +114,30 @@ public enum GuestService {
         Runner runner = activeRun(guest);
         ServingRuns serving = servingRuns(state, node).orElse(null);
         if (runner == null || serving != null && !serving.has(runner.epoch())) {
-            // A planned stop or move may be under way, which loses nothing if the node comes back.
-            GuestService ifPlanned = isOverdue ? STALLED : PENDING;
-            return guest.phase() instanceof GuestPhase.Running ? whenUnlisted(state, node, serving) : ifPlanned;
+            return whenUnlisted(guest, isOverdue, isLateAndBrief(state, node, serving));
         }
         if (services == ServicesState.DISK_HANGS) {
             return isSilentFor.test(MOST_LOSS) ? INTERRUPTED : DISK_HANGS;
         }
         if (isSilent(state, node, guest, runner)) {
-            return SILENT;
+            return isLateAndBrief(state, node, serving) ? INTERRUPTED : SILENT;
         }
         return isOverdue ? whenOverdue(guest, services, serving != null) : SERVES;
     }
 
-    private static GuestService whenUnlisted(ClusterState state, NodeState node, @Nullable ServingRuns serving) {
-        boolean isLateAndBrief = serving != null
+    private static GuestService whenUnlisted(GuestState guest, boolean isOverdue, boolean isLateAndBrief) {
+        if (guest.phase() instanceof GuestPhase.Running) {
+            return isLateAndBrief ? INTERRUPTED : DEAD_OR_CUT_OFF;
+        }
+        // A planned stop or move may be under way, which loses nothing if the node comes back.
+        return isOverdue ? STALLED : PENDING;
+    }
+
+    /** Whether what the guard says of its guests has changed a short time ago, and long after the last heartbeat. */
+    private static boolean isLateAndBrief(ClusterState state, NodeState node, @Nullable ServingRuns serving) {
+        return serving != null
                 && serving.since().minus(node.sentAt()).compareTo(MOST_LOSS) > 0
                 && PromiseRules.lastHeardAt(state, node).minus(serving.since()).compareTo(MOST_LOSS) < 0;
-        return isLateAndBrief ? INTERRUPTED : DEAD_OR_CUT_OFF;
     }
 
     /** Whether the guest's node is silent, and its guard says that the guest serves. */
@@ -203,7 +215,8 @@ public enum GuestService {
         return reports(state, node)
                 .filter(heard -> heard.serving() != null)
                 // A witness that has lost its paths still has the word of an earlier incarnation.
-                .filter(heard -> heard.incarnation() == null || heard.incarnation().equals(node.incarnation()))
+                .filter(heard ->
+                        heard.incarnation() == null || heard.incarnation().equals(node.incarnation()))
                 .map(HeardGuard::serving)
                 .max(Comparator.comparing(ServingRuns::since));
     }

@@ -71,7 +71,7 @@ public final class Quorum implements Stage {
         Frozen frozen = state.frozen();
         if (frozen != null
                 && frozen.since().hasPassed(Silence.longest(state), state.nodes())
-                && state.settings().nodes().stream().allMatch(node -> isKnownSince(state, node, frozen))) {
+                && knowsAllSinceFreeze(state)) {
             turn.decide(
                     Rule.R10_FREEZE,
                     Reason.of(
@@ -81,6 +81,11 @@ public final class Quorum implements Stage {
                                     "every node has beaten since or is fenced, and nothing from before can still run unseen"),
                     text -> new ClusterEvent.ClusterThawed(text));
         }
+    }
+
+    /** Whether each node of a frozen cluster has sent a heartbeat since, or is fenced. */
+    public static boolean knowsAllSinceFreeze(ClusterState state) {
+        return state.settings().nodes().stream().allMatch(node -> isKnownSince(state, node, state.frozen()));
     }
 
     /** A node that was added and never beat was never ordered to start anything, unless this log has lost that. */

@@ -65,7 +65,8 @@ public final class GuestOrdering {
         return state.guests().get(name) instanceof GuestState guest
                 && guest.phase() instanceof GuestPhase.Running running
                 && running.answering()
-                && (state.node(running.runner().node()).isLive() || GuestService.servesOnPromises(state, guest, running.runner()))
+                && (state.node(running.runner().node()).isLive()
+                        || GuestService.servesOnPromises(state, guest, running.runner()))
                 && !GuestHolds.isToStop(state, guest);
     }
 

@@ -12,6 +12,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +28,9 @@ public final class CrashLoops {
         if (!state.hasRules(RulesVersion.V5) || !node.unstable() && node.crashes() < CrashCount.LOOP) {
             return;
         }
-        // The cause is then not in this host, and closing one node after the other would leave none for a failover.
-        boolean othersCrashToo = state.nodes().values().stream()
-                .anyMatch(other -> !other.name().equals(node.name())
-                        && other.mayRunWhatItNames()
-                        && (other.unstable() || other.crashes() >= CrashCount.LOOP));
+        boolean othersCrashToo = doOthersCrash(state, node.name());
+        boolean isNeeded = isNeeded(state, node.name());
         String window = DurationText.of(CrashCount.WINDOW);
-        boolean isNeeded = state.unsettledGuests().stream().anyMatch(name -> isLastResort(state, state.guests().get(name), node.name()));
         if (!node.unstable() && !othersCrashToo && !isNeeded) {
             decide(
                     turn,
@@ -49,19 +46,40 @@ public final class CrashLoops {
         }
     }
 
+    /** The cause is then not in this host, and closing one node after the other would leave none for a failover. */
+    private static boolean doOthersCrash(ClusterState state, String node) {
+        return state.nodes().values().stream()
+                .filter(other -> !other.name().equals(node) && other.mayRunWhatItNames())
+                .anyMatch(other -> other.unstable() || other.crashes() >= CrashCount.LOOP);
+    }
+
+    /** A guest on a silent node counts as settled, but its failover may come with the next heartbeat. */
+    private static boolean isNeeded(ClusterState state, String node) {
+        Stream<GuestState> onSilentNodes = state.nodes().values().stream()
+                .filter(other -> !other.isLive())
+                .flatMap(other -> state.guestsOn(other.name()).stream());
+        return Stream.concat(state.unsettledGuests().stream().map(state.guests()::get), onSilentNodes)
+                .anyMatch(guest -> isLastResort(state, guest, node));
+    }
+
     private static boolean isLastResort(ClusterState state, @Nullable GuestState guest, String node) {
         if (guest == null || !guest.isWanted() || guest.lastWriter() == null || !guest.allows(node)) {
             return false;
         }
         String writer = guest.lastWriter().node();
-        boolean runs = guest.runners().stream().anyMatch(run -> state.node(run.node()).isLive());
-        boolean startsInPlace = !writer.equals(node) && guest.hasNewestVolumeOn(writer) && state.node(writer).takesGuests();
+        boolean runs =
+                guest.runners().stream().anyMatch(run -> state.node(run.node()).isLive());
+        boolean startsInPlace = !writer.equals(node)
+                && guest.hasNewestVolumeOn(writer)
+                && state.node(writer).takesGuests();
         if (runs || startsInPlace || !(guest.replicas().containsKey(node) || guest.hasNewestVolumeOn(node))) {
             return false;
         }
         boolean hasNewestCopy = guest.isMirroredOn(node) && !state.node(writer).isLive();
         boolean waitsForAPerson = guest.waiting() != null && state.node(writer).liveness() == Liveness.FENCED;
-        return hasNewestCopy || waitsForAPerson || Candidates.of(state, guest, node).best() == null;
+        return hasNewestCopy
+                || waitsForAPerson
+                || Candidates.of(state, guest, node).best() == null;
     }
 
     private static void decide(Turn turn, NodeState node, boolean isUnstable, Reason reason) {

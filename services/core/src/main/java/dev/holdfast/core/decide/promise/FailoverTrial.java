@@ -3,6 +3,7 @@ package dev.holdfast.core.decide.promise;
 import dev.holdfast.core.decide.Turn;
 import dev.holdfast.core.decide.fencing.Fencing;
 import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.decide.membership.Quorum;
 import dev.holdfast.core.decide.placement.ReadinessRules;
 import dev.holdfast.core.decide.start.Agenda;
 import dev.holdfast.core.decide.start.NextStep;
@@ -42,8 +43,10 @@ final class FailoverTrial {
         Duration now = Collections.max(List.of(
                 PromiseRules.lastHeardAt(state, silent), silent.sentAt().plus(OnPromises.silence(state, silent))));
         Turn trial = new Turn(Fencing.supposed(turn, silent, now.plus(runsFor)), turn.input());
-        // The fence ends the doubt about the log, if it was only this node that had not been heard since.
-        trial.observe(fenced -> fenced.withFrozen(null));
+        if (state.frozen() != null && Quorum.knowsAllSinceFreeze(trial.state())) {
+            // Only this node was missing, so its fence ends the freeze.
+            trial.observe(fenced -> fenced.withFrozen(null));
+        }
         for (String name : Agenda.of(trial.state())) {
             int steps = 0;
             while (steps < STEPS

@@ -128,7 +128,8 @@ public final class PromiseEnds {
     }
 
     private static boolean isMirrored(ClusterState state, String name) {
-        return state.guests().get(name) instanceof GuestState guest && guest.completeMirror().isPresent();
+        return state.guests().get(name) instanceof GuestState guest
+                && guest.completeMirror().isPresent();
     }
 
     private static boolean survives(FailoverTrial trial, String guest) {

@@ -1,6 +1,5 @@
-package dev.holdfast.simulator.world;
+package dev.holdfast.simulator.world.engine;
 
-import dev.holdfast.simulator.world.engine.Chance;
 import java.util.List;
 
 /**
@@ -11,17 +10,17 @@ import java.util.List;
  * @param atLeaseEnd whether it waits for the end of a lease
  * @param kills whether the services die right after the act that they stood still before
  */
-record Trap(Place place, long until, long stands, boolean atLeaseEnd, boolean kills) {
+public record Trap(Place place, long until, long stands, boolean atLeaseEnd, boolean kills) {
 
     /** Where. */
-    enum Place { BEFORE_CLOCK, BEFORE_SEND, AFTER_FIRST_BEAT, BEFORE_FEED, BEFORE_START, BEFORE_GIVE_UP }
+    public enum Place { BEFORE_CLOCK, BEFORE_SEND, AFTER_FIRST_BEAT, BEFORE_FEED, BEFORE_START, BEFORE_GIVE_UP }
 
-    boolean waitsFor(Place here, long now, boolean leaseEnds) {
+    public boolean waitsFor(Place here, long now, boolean leaseEnds) {
         return place == here && now <= until && (leaseEnds || !atLeaseEnd);
     }
 
     /** Anywhere, but more often where a look and its act are worth most. */
-    static Place somewhere(Chance chance) {
+    public static Place somewhere(Chance chance) {
         return switch (chance.below(4)) {
             case 0 -> Place.BEFORE_FEED;
             case 1 -> Place.AFTER_FIRST_BEAT;
