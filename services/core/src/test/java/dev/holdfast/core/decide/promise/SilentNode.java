@@ -41,8 +41,7 @@ abstract class SilentNode {
     static final Duration T = Cluster.TIMING.silenceUntilFenced();
 
     Cluster cluster = withRules(Cluster.ofThree());
-    final Map<String, GivenPromises> guards =
-            new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
+    final Map<String, GivenPromises> guards = new HashMap<>(Map.of("b", GivenPromises.NONE, "c", GivenPromises.NONE));
     final Set<String> deaf = new HashSet<>();
     final Set<String> notServing = new HashSet<>();
     final Map<String, String> silentTo = new HashMap<>();
