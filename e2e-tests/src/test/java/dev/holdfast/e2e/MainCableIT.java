@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class MainCableIT {
 
     private static final List<String> NODES = LabMachines.VOTERS;
-    private static final int ROUNDS = Integer.getInteger("rounds", 2);
+    private static final int ROUNDS = Integer.getInteger("rounds", 4);
     private static final double MOST_SECONDS_LATER = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

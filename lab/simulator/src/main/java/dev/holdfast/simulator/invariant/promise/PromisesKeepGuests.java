@@ -45,6 +45,7 @@ public final class PromisesKeepGuests extends Invariant {
         private long fedUntil;
 
         private long lastBeatAt;
+        private long lastOffset;
         private long awaySince = Long.MAX_VALUE;
         private boolean hasHungDisk;
         private boolean mayEnd;
@@ -95,6 +96,7 @@ public final class PromisesKeepGuests extends Invariant {
     public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
         Books books = of(beat.node(), beat.incarnation());
         books.lastBeatAt = nowNanos;
+        books.lastOffset = offset;
         books.awaySince = sentNanos > books.awaySince ? Long.MAX_VALUE : books.awaySince;
     }
 
@@ -149,7 +151,7 @@ public final class PromisesKeepGuests extends Invariant {
             when isByTime(ended, after) -> requireDue(decision, of(ended.node(), ended.incarnation()), inputNanos);
             case FenceEvent.FenceNode order
             when order.purpose() == CutPurpose.FAILURE && !isGivenUp(after, order.node()) ->
-                requireUnheard(decision, of(order.node(), order.incarnation()), inputNanos);
+                requireUnheard(decision, order, inputNanos);
             default -> {}
         }
     }
@@ -187,12 +189,13 @@ public final class PromisesKeepGuests extends Invariant {
                 decision.event().summary() + ", before a silence of " + limit.toSeconds() + " s is proven");
     }
 
-    /** Rule F2. */
-    private void requireUnheard(Decision decision, Books books, long inputNanos) {
+    /** Rule F2. A heartbeat that the decision maker has not read yet withdraws the order, and rule F3 keeps it from being carried out. */
+    private void requireUnheard(Decision decision, FenceEvent.FenceNode order, long inputNanos) {
+        Books books = of(order.node(), order.incarnation());
         long deaf = decision.cause().evidence().stream()
                 .map(evidence -> books.hearing.get(evidence.witness()))
                 .filter(hearing -> hearing == null
-                        || books.lastBeatAt > inputNanos
+                        || books.lastOffset > order.lastOffset()
                         || hearing.since() > books.lastBeatAt
                         || hearing.last().at() < inputNanos - GAP)
                 .count();
