@@ -75,7 +75,10 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
     /** A pause beyond the lease is safe only if no fence can follow, or a device ends it. */
     private void pause(Machine machine, long lasts) {
         boolean isPaused = machine.suspendedUntil > world.now();
-        if (isPaused || machine.life == null || machine.guard == null || !machine.guard.state().isGuarding()) {
+        if (isPaused
+                || machine.life == null
+                || machine.guard == null
+                || !machine.guard.state().isGuarding()) {
             return;
         }
         NodeState known = world.committed().node(machine.name);

@@ -29,8 +29,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +115,7 @@ abstract class SilentNode {
                         witness.seq + 1, witness.ackedSeq, Cluster.TIMING.lease(), PromiseTimes.of(Cluster.TIMING)),
                 sentAt);
         List<Long> silent =
-                Stream.ofNullable(silentTo.get(name)).map(this::epochOf).toList();
+                Optional.ofNullable(silentTo.get(name)).map(this::epochOf).stream().toList();
         witness.guard = new GuardReport(guard.view(sentAt), true, Map.of(), null).with(Map.of("a", silent), 0);
         return guard;
     }
