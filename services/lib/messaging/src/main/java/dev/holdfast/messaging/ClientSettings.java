@@ -22,6 +22,7 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
 
     private static final int REQUEST_TIMEOUT_MS = 1500;
     private static final int LONGEST_BLOCK_MS = 5000;
+    private static final int LONGEST_HEARTBEAT_BLOCK_MS = 2_000;
     private static final long BUFFER_BYTES = 4L << 20;
 
     /**
@@ -118,6 +119,13 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
                 (int) Math.max(giveUpAfter.toMillis(), REQUEST_TIMEOUT_MS));
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
         settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, PRODUCER_METADATA_AGE_MS);
+        return settings;
+    }
+
+    /** For heartbeats. After a longer block in one send, the guard would take the services for restarting. */
+    public Map<String, Object> heartbeats(Duration giveUpAfter) {
+        Map<String, Object> settings = producer("beats", giveUpAfter);
+        settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, Math.min(LONGEST_HEARTBEAT_BLOCK_MS, giveUpAfter.toMillis() / 2));
         return settings;
     }
 

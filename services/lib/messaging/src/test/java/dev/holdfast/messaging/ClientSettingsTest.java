@@ -2,14 +2,20 @@ package dev.holdfast.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
+import dev.holdfast.core.promise.ServicesState;
+import dev.holdfast.core.promise.ServicesWatch;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
+import org.apache.kafka.streams.StreamsConfig;
 import org.junit.jupiter.api.Test;
 
 class ClientSettingsTest {
@@ -22,6 +28,17 @@ class ClientSettingsTest {
     void aBeatIsGivenUpWhenItsLeaseIsOver() {
         Map<String, Object> beats = settings.producer("beats", Duration.ofSeconds(7));
         assertThat(beats).containsEntry("delivery.timeout.ms", 7_000).containsEntry("max.block.ms", 3_500L);
+    }
+
+    @Test
+    void aHeartbeatThatFindsNoBrokerDoesNotMakeTheServicesLookAway() {
+        for (Timing timing : List.of(Timing.RAPID, Timing.FAST, Timing.DEFAULT)) {
+            Duration blocked = Duration.ofMillis((long) settings.heartbeats(Duration.ofSeconds(10)).get("max.block.ms"));
+            ServicesWatch watch = ServicesWatch.since(Duration.ZERO)
+                    .announced(new HeartbeatNotice(2, 1, timing.lease(), PromiseTimes.of(timing)), Duration.ZERO);
+
+            assertThat(watch.at(blocked.plus(timing.beat())).state()).isEqualTo(ServicesState.RUNNING);
+        }
     }
 
     @Test

@@ -48,17 +48,12 @@ public final class BrokerClients implements KafkaClients {
 
     @Override
     public Producer<byte[], byte[]> beats(Duration giveUpAfter) {
-        return producer("beats", giveUpAfter);
+        return new KafkaProducer<>(settings.heartbeats(giveUpAfter));
     }
 
     @Override
     public Producer<byte[], byte[]> reports(String use) {
-        return producer(use, KEEP_TRYING);
-    }
-
-    private Producer<byte[], byte[]> producer(String use, Duration giveUpAfter) {
-        Map<String, Object> producer = settings.producer(use, giveUpAfter);
-        return new KafkaProducer<>(producer);
+        return new KafkaProducer<>(settings.producer(use, KEEP_TRYING));
     }
 
     @Override
