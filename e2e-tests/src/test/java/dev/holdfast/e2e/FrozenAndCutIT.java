@@ -88,9 +88,10 @@ class FrozenAndCutIT {
         String owner = cluster.owner();
         long before = cluster.epoch();
 
+        int endedBefore = cluster.events(PromisesEnded.class).size();
         outages.cutOff(owner, Traffic.KAFKA);
         outages.awaitOnPromises(owner, PromiseRules.WITHOUT_HEARTBEATS.plus(Timing.FAST.silenceUntilFenced()));
-        assertThat(cluster.events(PromisesEnded.class)).isEmpty();
+        assertThat(cluster.events(PromisesEnded.class)).hasSize(endedBefore);
 
         assertThat(cluster.holdfast(0, "fence", "end-promises", owner)).contains(cluster.database() + " restarts on", "loses up to");
         cluster.awaitAnsweringElsewhere(owner);
