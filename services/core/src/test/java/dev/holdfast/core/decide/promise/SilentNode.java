@@ -114,8 +114,8 @@ abstract class SilentNode {
                 new HeartbeatNotice(
                         witness.seq + 1, witness.ackedSeq, Cluster.TIMING.lease(), PromiseTimes.of(Cluster.TIMING)),
                 sentAt);
-        List<Long> silent =
-                Optional.ofNullable(silentTo.get(name)).map(this::epochOf).stream().toList();
+        List<Long> silent = Optional.ofNullable(silentTo.get(name)).map(this::epochOf).stream()
+                .toList();
         witness.guard = new GuardReport(guard.view(sentAt), true, Map.of(), null).with(Map.of("a", silent), 0);
         return guard;
     }
