@@ -10,7 +10,7 @@ import java.util.List;
 
 /** What leaves a node's guests to the promises of other guards, or takes those away. */
 record GuardStrikes(World world, Chance chance) {
-    /** Longer than the log lets a node live on promises. */
+    /** Longer than a node that has lost the log is waited for. */
     private static final long OVER_THE_LIMIT = PromiseRules.WITHOUT_HEARTBEATS.toNanos() + 5 * Chance.SECOND;
 
     private static final int MOST_PLANNED = 8;
@@ -38,7 +38,7 @@ record GuardStrikes(World world, Chance chance) {
             return;
         }
         world.struck(fault);
-        long lasts = chance.between(Chance.SECOND, chance.oneIn(3) ? OVER_THE_LIMIT + 2 * span : 2 * span);
+        long lasts = length(chance, span);
         switch (fault) {
             case KAFKA_CUT -> {
                 int way = chance.below(4);
@@ -55,6 +55,11 @@ record GuardStrikes(World world, Chance chance) {
             }
             default -> throw new IllegalArgumentException(fault.id() + " needs no promises");
         }
+    }
+
+    /** How long a fault lasts. One in three may outlast the time after which a node is overdue. */
+    static long length(Chance chance, long span) {
+        return chance.between(Chance.SECOND, chance.oneIn(3) ? OVER_THE_LIMIT + 2 * span : 2 * span);
     }
 
     private void cutGuards(Machine machine, long lasts) {

@@ -1,6 +1,5 @@
 package dev.holdfast.simulator.world;
 
-import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.state.Liveness;
@@ -20,8 +19,6 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
     /** Longer than any run. */
     private static final long FOR_GOOD = 86_400 * Chance.SECOND;
 
-    private static final long OVER_THE_LIMIT = PromiseRules.WITHOUT_HEARTBEATS.toNanos() + 5 * Chance.SECOND;
-
     /** By then the faults of the run are over, and the witnesses have probed the guests. */
     private static final long SECOND_FAULT_AFTER = 25 * Chance.SECOND;
 
@@ -31,7 +28,7 @@ record ServiceStrikes(World world, Chance chance, BooleanSupplier calm) {
             return;
         }
         world.struck(fault);
-        long lasts = chance.between(Chance.SECOND, chance.oneIn(3) ? OVER_THE_LIMIT + 2 * span : 2 * span);
+        long lasts = GuardStrikes.length(chance, span);
         switch (fault) {
             case PATH_CUT -> machine.ports.cutPath(chance.below(GuardPorts.PATHS), lasts);
             case MAIN_CABLE -> pullMainCable(machine, lasts);
