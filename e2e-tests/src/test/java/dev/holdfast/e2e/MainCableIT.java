@@ -85,8 +85,10 @@ class MainCableIT {
     private double failoverWithout(String cards) {
         if (!counter.awaitAnswer().equals("a")) {
             awaitWell();
-            lab.run("b", "holdfast guest switchover counter --to a");
+            lab.run("b", "holdfast guest switchover counter --to a --wait");
         }
+        // Until a run has its first replica, its loss is unknown, and with maxDataLoss a failover waits for a person.
+        lab.run("b", "holdfast replicate now counter");
         awaitWell();
         double seconds = counter.failoverFrom(
                 "a", () -> lab.run("a", "for card in " + cards + "; do ip link set eth$card down; done"));
