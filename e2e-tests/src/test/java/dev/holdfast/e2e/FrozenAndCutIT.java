@@ -64,8 +64,8 @@ class FrozenAndCutIT {
         Incarnation incarnation = cluster.state().orElseThrow().node(owner).incarnation();
 
         cluster.signal(cluster.processes().node(owner).process(Role.NODE), "KILL");
-        cluster.awaitLiveness(owner, Liveness.SUSPECT);
-        cluster.awaitLive(owner);
+        // On a fast host the next process sends its first heartbeat before the node is suspected, or a moment after.
+        cluster.awaitCalmNodes();
         assertThat(cluster.state().orElseThrow().node(owner).incarnation()).isEqualTo(incarnation);
 
         outages.cutOff(owner, Traffic.KAFKA);
