@@ -2,6 +2,9 @@
 # with the guard and the guests, and one for each service (broker, heartbeat, recovery, replication, quorum), which may be
 # restarted by itself. They find the other machines by the addresses in the configuration that "init" writes once.
 #
+#   infra/docker/up                       builds and starts the cluster, a database under load and a Kafka UI (profile demo)
+#   infra/docker/client                   prints the settings of a Kafka client on this host
+#
 #   ./holdfast --version                  builds what the image holds
 #   docker-compose up -d                  builds the image, makes the cluster, starts it
 #   docker-compose run --rm --no-deps cli status   any command of ./holdfast; without --no-deps a machine that was
@@ -10,8 +13,8 @@
 #   docker kill holdfast-a                pull the plug of a machine: all of its containers die with this one
 #   docker-compose up -d                  and switch it on again
 #   docker-compose restart a-quorum       restart one service; guests notice nothing of broker, quorum or replication
-#   docker-compose --profile full up -d   also a Kafka UI (http://localhost:8080), Prometheus (9090), Grafana (3000)
-#   docker-compose --profile full down    stops everything in an orderly way; with -v the data goes, too
+#   docker-compose --profile full up -d   also Kafbat UI (http://localhost:8080), Prometheus (9090), Grafana (3000)
+#   docker-compose --profile demo --profile full down   stops everything in an orderly way; with -v the data goes, too
 #
 # After a reboot of the host Docker may leave some containers out: docs/compose.md has the unit that starts them.
 #
@@ -23,6 +26,7 @@
 #
 # On a machine that pulls no images: infra/docker/base && infra/docker/images, and say which to take:
 #   export HOLDFAST_BASE=holdfast/base HOLDFAST_REGISTRY_IMAGE=holdfast/registry HOLDFAST_PROMETHEUS_IMAGE=holdfast/prometheus
+# With the jar of Kafdrop: HOLDFAST_KAFDROP_JAR=FILE infra/docker/images kafdrop; export HOLDFAST_KAFDROP_IMAGE=holdfast/kafdrop
 version: "2.4"
 
 # A machine: its guard, which is the parent of all its guests.
@@ -88,11 +92,14 @@ services:
     command: [node, run, /data/a, --service, guard]
     volumes: ["a:/data/a", "a-tmp:/tmp"]
     networks: {machines: {ipv4_address: 10.77.0.11, aliases: [a.holdfast]}}
+    # For clients on this host: Kafka, with a certificate, and the schemas.
+    ports: ["127.0.0.1:29091:19087", "127.0.0.1:29191:19095"]
 
   a-broker:
     <<: [*service, *a]
     container_name: holdfast-a-broker
     command: [node, run, /data/a, --service, broker]
+    environment: {HOLDFAST_FORWARDED_ADDRESS: "127.0.0.1:29091"}
     depends_on: [a]
 
   a-quorum:
@@ -127,11 +134,13 @@ services:
     command: [node, run, /data/b, --service, guard]
     volumes: ["b:/data/b", "b-tmp:/tmp"]
     networks: {machines: {ipv4_address: 10.77.0.12, aliases: [b.holdfast]}}
+    ports: ["127.0.0.1:29092:19087", "127.0.0.1:29192:19095"]
 
   b-broker:
     <<: [*service, *b]
     container_name: holdfast-b-broker
     command: [node, run, /data/b, --service, broker]
+    environment: {HOLDFAST_FORWARDED_ADDRESS: "127.0.0.1:29092"}
     depends_on: [b]
 
   b-quorum:
@@ -165,11 +174,13 @@ services:
     command: [node, run, /data/c, --service, guard]
     volumes: ["c:/data/c", "c-tmp:/tmp"]
     networks: {machines: {ipv4_address: 10.77.0.13, aliases: [c.holdfast]}}
+    ports: ["127.0.0.1:29093:19087", "127.0.0.1:29193:19095"]
 
   c-broker:
     <<: [*service, *c]
     container_name: holdfast-c-broker
     command: [node, run, /data/c, --service, broker]
+    environment: {HOLDFAST_FORWARDED_ADDRESS: "127.0.0.1:29093"}
     depends_on: [c]
 
   c-quorum:
@@ -231,6 +242,53 @@ services:
     user: "0"
     environment: {APICURIO_DATASOURCE_URL: "jdbc:h2:file:/data/registry"}
     volumes: ["registry:/data"]
+    networks: [machines]
+
+  # Waits for the cluster, adds the database shop-db, makes the certificate of Kafdrop, and ends.
+  demo:
+    image: holdfast/node
+    user: "10001:10001"
+    profiles: [demo]
+    entrypoint: [bash, /opt/holdfast/infra/docker/demo/prepare]
+    depends_on: [cli]
+    volumes: ["cluster:/data", "kafdrop:/kafdrop-login"]
+    networks: [machines]
+
+  # Writes five rows a second to shop-db, and says when it stops answering and where it answers again.
+  load:
+    <<: *service
+    container_name: holdfast-load
+    profiles: [demo]
+    stop_grace_period: 1s
+    entrypoint: [java, -Xmx32m, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", -cp, "/opt/holdfast/lib/*"]
+    command: [dev.holdfast.lab.load.LightLoad, "9092", a=10.77.0.11, b=10.77.0.12, c=10.77.0.13]
+    depends_on:
+      demo: {condition: service_completed_successfully}
+    networks: [machines]
+
+  # The Kafka UI that the tests run. It is an auditor, and anybody on this host can open it.
+  kafdrop:
+    image: ${HOLDFAST_KAFDROP_IMAGE:-obsidiandynamics/kafdrop:4.2.0}
+    container_name: holdfast-kafdrop
+    user: "10001:10001"
+    restart: unless-stopped
+    profiles: [demo]
+    depends_on:
+      demo: {condition: service_completed_successfully}
+    volumes: ["kafdrop:/kafdrop-login:ro"]
+    environment:
+      JAVA_TOOL_OPTIONS: -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+      KAFKA_BROKERCONNECT: a.holdfast:19092,b.holdfast:19092,c.holdfast:19092
+      KAFKA_PROPERTIES_FILE: /kafdrop-login/kafdrop.properties
+      # Each node serves the schemas, so the loss of one changes nothing.
+      SCHEMAREGISTRY_CONNECT: http://a.holdfast:19095,http://b.holdfast:19095,http://c.holdfast:19095
+      MESSAGE_FORMAT: AVRO
+      MESSAGE_KEYFORMAT: DEFAULT
+      TOPIC_CREATEENABLED: "false"
+      TOPIC_DELETEENABLED: "false"
+      # By default it also serves its settings and its heap.
+      MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health
+    ports: ["127.0.0.1:9000:9000"]
     networks: [machines]
 
   # For looking only: it is an auditor. Its port is this machine's own, as are the next two: there nobody has to say who they
@@ -295,6 +353,7 @@ x-tmp: &tmp {driver_opts: {type: tmpfs, device: tmpfs, o: "mode=1777"}}
 volumes:
   cluster:
   console:
+  kafdrop:
   a:
   b:
   c:

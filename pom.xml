@@ -33,9 +33,10 @@
     <module>services/fencing</module>
     <module>services/alerts</module>
     <module>services/backup</module>
-    <module>services/node</module>
     <module>infra/confluent-client</module>
     <module>services/lib/operations</module>
+    <module>services/gateway</module>
+    <module>services/node</module>
     <module>services/lib/setup</module>
     <module>services/console</module>
     <module>services/cli</module>
@@ -75,6 +76,7 @@
     <novnc.version>1.7.0</novnc.version>
     <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <greenmail.version>2.1.15</greenmail.version>
     <cyclonedx.version>12.2.0</cyclonedx.version>
     <axe.version>4.11.1</axe.version>
@@ -128,6 +130,7 @@
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-fencing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-alerts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-setup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-heartbeat</artifactId><version>${project.version}</version></dependency>
@@ -182,6 +185,10 @@
       <!-- The version that CycloneDX is built for. Micronaut's list would put in a later one, with another API. -->
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.1</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version>
+        <scope>test</scope>
+      </dependency>
       <dependency>
         <groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope>
         <exclusions>

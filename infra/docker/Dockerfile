@@ -9,9 +9,10 @@ COPY services/cli/target/lib /opt/holdfast/lib
 # The class archive, for this Java. Without it all works, only slower.
 RUN java -cp '/opt/holdfast/lib/*' dev.holdfast.host.process.ClassArchive /opt/holdfast/lib || true
 COPY infra/examples /opt/holdfast/infra/examples
+COPY infra/docker/demo /opt/holdfast/infra/docker/demo
 COPY infra/docker/holdfast infra/docker/healthy /usr/local/bin/
 # Empty volumes that are mounted here belong to whom docker-compose.yml runs everything as: nothing in it has to be root.
-RUN mkdir -p /data/a /data/b /data/c /console && chown -R 10001:10001 /data /console
+RUN mkdir -p /data/a /data/b /data/c /console /kafdrop-login && chown -R 10001:10001 /data /console /kafdrop-login
 # So that the examples are where the documentation says.
 WORKDIR /opt/holdfast
 ENV HOLDFAST_DATA=/data

@@ -28,6 +28,7 @@
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-broker</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-fencing</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-alerts</artifactId></dependency>
+    <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-gateway</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -99,6 +99,11 @@ final class Compose {
                     .redirectOutput(said.toFile());
             builder.environment().putIfAbsent("HOLDFAST_BASE", NeedsDocker.Condition.base());
             OURS.forEach(builder.environment()::putIfAbsent);
+            if (System.getenv("HOLDFAST_KAFDROP_JAR") != null) {
+                builder.environment().put("HOLDFAST_KAFDROP_IMAGE", "holdfast/kafdrop");
+            }
+            // The tests run on the build that is there.
+            builder.environment().put("HOLDFAST_NO_BUILD", "1");
             Process process = builder.start();
             boolean ended = process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             String text = Files.readString(said);

@@ -94,6 +94,11 @@ final class OutsidePrograms {
         }
     }
 
+    /** A line of the shell, run in that folder. */
+    static List<String> shell(Path in, String line) {
+        return List.of("sh", "-c", "cd \"$0\" && " + line, in.toString());
+    }
+
     Running start(List<String> command) throws IOException {
         int run = runs.incrementAndGet();
         Path written = folder.resolve("outside-" + run + ".out");

@@ -48,7 +48,8 @@ final class AsyncApiDocument {
                 "version", version,
                 "description", "The topics of a Holdfast cluster. Operations are named as seen from the cluster: it receives what "
                         + "operators write, and sends the rest. A value is 0x00, the id of its schema in four bytes "
-                        + "(big-endian), and Avro. Every topic has one partition."));
+                        + "(big-endian), and Avro. Every topic has one partition. The topics in JSON, cluster.feed and "
+                        + "requests.NAME, are described in the manual's page programs.md."));
         document.put("defaultContentType", "application/avro");
         document.put("servers", Map.of("cluster", server()));
         Map<String, Object> channels = new LinkedHashMap<>();
@@ -185,6 +186,7 @@ final class AsyncApiDocument {
                         "ce_specversion", map("type", "string", "const", "1.0"),
                         "ce_id", text("Unique together with the source."),
                         "ce_type", text("dev.holdfast. and the name of the record in the body."),
+                        "ce_decisiontype", text("Only of a Decision: dev.holdfast. and the name of its event."),
                         "ce_source", text("Who wrote it: /holdfast/CLUSTER/NODE/SERVICE for Holdfast's own writers."),
                         "ce_time", map("type", "string", "format", "date-time", "description", "The writer's wall clock."),
                         "ce_subject", text("The record's key, if it has one."),

@@ -12,7 +12,7 @@ final class CommandsByTask {
 
     private static final List<Task> TASKS = List.of(
             new Task("Watch the cluster", "status doctor guests replicas events console"),
-            new Task("Run guests and protect their data", "guest replicate backup balance"),
+            new Task("Run guests and protect their data", "guest apply replicate backup balance"),
             new Task("Maintain hosts", "node cluster disarm arm"),
             new Task("Handle trouble", "why trouble fence accept-loss support"),
             new Task("Set up a cluster", "create invite join init settings alerts watchdog drill schemas"),

@@ -5,8 +5,12 @@ import dev.holdfast.cluster.security.ClusterSecrets;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.operations.security.AccessLog;
 import dev.holdfast.operations.security.People;
+import dev.holdfast.operations.security.ProgramAccounts;
 import dev.holdfast.view.output.Fields;
+import java.time.Instant;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -14,19 +18,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "user",
         description = {
-            "Add, list and remove people, and set their roles.",
+            "Add, list and remove people and programs, and set their roles.",
             "look: read everything. operate: also start, stop and move guests. administrate: also define what runs and under which "
                     + "account.",
         },
         footer = "  ./holdfast security user add nightshift --role operate",
         subcommands = {SecurityUser.Add.class, SecurityUserList.class, SecurityUser.SetRole.class, SecurityUserFactor.class,
-            SecurityUser.Remove.class})
+            SecurityUserRenew.class, SecurityUser.Remove.class})
 final class SecurityUser extends Group {
 
     @Command(
             name = "add",
-            description = "Add a person with a random password.",
-            footer = "  ./holdfast security user add nightshift --role operate")
+            description = {
+                "Add a person with a random password, or a program with a certificate.",
+                "A program reads the topic cluster.feed, and sends requests as JSON to its own topic. It needs no second factor.",
+            },
+            footer = {
+                "  ./holdfast security user add nightshift --role operate",
+                "  ./holdfast security user add ci --program --role operate --guests 'web-*' --expires 90d",
+            })
     static final class Add extends AccessVerb {
 
         @Parameters(paramLabel = "USER", description = "Letters, digits and dashes.")
@@ -35,9 +45,22 @@ final class SecurityUser extends Group {
         @Option(names = "--role", paramLabel = "ROLE", description = "look, operate or administrate. Default: look")
         private Role role = Role.LOOK;
 
+        @Option(names = "--program", description = "Add a program instead of a person.")
+        private boolean program;
+
+        @Mixin
+        private ProgramOptions scope;
+
         @Override
         void change(AccessLog log) {
             String name = People.nameOf(user);
+            if (program) {
+                List<String> guests = scope.guestsFor(role);
+                Instant end = scope.end();
+                ProgramOptions.show(screen(), name, log, new ProgramAccounts(log).add(name, role, guests, end));
+                return;
+            }
+            scope.requireNone();
             new People(log).add(name, role);
             sayIfFactorIsMissing(log, name, role);
             screen().result("""
@@ -53,7 +76,7 @@ final class SecurityUser extends Group {
 
     @Command(
             name = "role",
-            description = "Give a person another role.",
+            description = "Give a person or a program another role.",
             footer = "  ./holdfast security user role nightshift look")
     static final class SetRole extends AccessVerb {
 
@@ -66,15 +89,19 @@ final class SecurityUser extends Group {
         @Override
         void change(AccessLog log) {
             String name = People.nameOf(user);
-            new People(log).setRole(name, role);
-            sayIfFactorIsMissing(log, name, role);
+            if (new ProgramAccounts(log).has(name)) {
+                new ProgramAccounts(log).setRole(name, role);
+            } else {
+                new People(log).setRole(name, role);
+                sayIfFactorIsMissing(log, name, role);
+            }
             screen().result(name + " has the role " + role + ".", Fields.of("user", name).and("role", role.toString()));
         }
     }
 
     @Command(
             name = "remove",
-            description = "Remove a person, or the password of operator or auditor.",
+            description = "Remove a person, a program, or the password of operator or auditor.",
             footer = "  ./holdfast security user remove nightshift")
     static final class Remove extends AccessVerb {
 
@@ -84,6 +111,11 @@ final class SecurityUser extends Group {
         @Override
         void change(AccessLog log) {
             String name = People.nameOf(user);
+            if (new ProgramAccounts(log).has(name)) {
+                new ProgramAccounts(log).remove(name);
+                screen().result("Program " + name + " is removed, with its topic and its rights.", Fields.of("user", name).and("removed", true));
+                return;
+            }
             new People(log).remove(name);
             screen().result(
                     name + " no longer has a password." + (ClusterSecrets.USERS.contains(name)

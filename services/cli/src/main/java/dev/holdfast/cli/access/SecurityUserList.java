@@ -2,6 +2,7 @@ package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.factor.FactorUse;
+import dev.holdfast.messaging.security.Program;
 import dev.holdfast.messaging.security.Role;
 import dev.holdfast.messaging.security.SecondFactors;
 import dev.holdfast.operations.security.ClusterCertificates;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description = {
-            "List the users that have a password, with their roles and second factors.",
+            "List the people and programs, with their roles and second factors.",
             "The last line says whether a second factor is required, and whether every voter enforces that. "
                     + "The administrator also sees locks and the number of recovery codes.",
         },
@@ -43,7 +44,11 @@ final class SecurityUserList extends Verb {
                                 .column("USER", row -> row.user().name())
                                 .column("ROLE", row -> row.user().role().toString())
                                 .column("NAME IN THE LOG", row -> row.user().shared() ? "as typed" : "proven")
-                                .column("SECOND FACTOR", row -> factor(row, report.required())),
+                                .column(
+                                        "SECOND FACTOR",
+                                        row -> program(row, report)
+                                                .map(SecurityUserList::scope)
+                                                .orElseGet(() -> factor(row, report.required()))),
                         report.rows());
         if (screen().format() == OutputFormat.TEXT) {
             screen().result(summary(report), Fields.of("factorRequired", report.required()));
@@ -65,7 +70,19 @@ final class SecurityUserList extends Verb {
                         "recoveryCodesLeft",
                         row.use().map(FactorUse::recoveryCodesLeft).orElse(null))
                 .and("factorRequired", report.required())
-                .and("factorEnforced", report.isEnforced());
+                .and("factorEnforced", report.isEnforced())
+                .and("program", program(row, report).isPresent())
+                .and("guests", program(row, report).map(Program::guests).orElse(null))
+                .and("expires", program(row, report).map(Program::expires).orElse(null));
+    }
+
+    private static Optional<Program> program(UserReport.Row row, UserReport report) {
+        return Optional.ofNullable(report.programs().get(row.user().name()));
+    }
+
+    private static String scope(Program program) {
+        return "none, a program" + (program.guests().isEmpty() ? "" : " for " + String.join(", ", program.guests()))
+                + (program.isExpiredAt(Instant.now()) ? ", EXPIRED " : ", until ") + program.expires();
     }
 
     private static String factor(UserReport.Row row, boolean required) {
@@ -92,6 +109,7 @@ final class SecurityUserList extends Verb {
         return when
                 + (report.isEnforced()
                         ? "a second factor is required for every change, and all voters enforce it. Root on a voter needs none."
+                                + (report.programs().isEmpty() ? "" : " Neither do the programs above.")
                         : "a second factor is required, but that is NOT PROVEN: " + String.join("; ", report.gaps())
                                 + ".");
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.setup;
 
+import java.net.URI;
 import picocli.CommandLine.Option;
 
 /** What is chosen for a new cluster of machines, whichever command makes it. */
@@ -25,4 +26,11 @@ final class ClusterOptions {
             description = "Call the nodes NODE.DOMAIN.holdfast, so that one client can tell several clusters apart. "
                     + "It cannot be changed later. Default: NODE.holdfast")
     String domain;
+
+    @Option(
+            names = "--registry-url",
+            paramLabel = "URL",
+            description =
+                    "URL of a schema registry whose ids the cluster uses. It cannot be changed later. Default: none")
+    URI registryUrl;
 }

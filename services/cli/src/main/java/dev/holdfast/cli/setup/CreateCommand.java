@@ -54,7 +54,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
                     .formatted(here.node(), here.cluster().name()));
         });
         Blueprint blueprint =
-                new Blueprint(name, Blueprint.of(nodes, options.profile).nodes(), options.profile, Optional.empty(),
+                new Blueprint(name, Blueprint.of(nodes, options.profile).nodes(), options.profile, Optional.ofNullable(options.registryUrl),
                         Optional.ofNullable(options.dataset), true);
         Lobby lobby = lobby();
         try (LocalMachine here = new LocalMachine(screen()::progress)) {

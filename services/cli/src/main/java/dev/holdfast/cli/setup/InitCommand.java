@@ -12,7 +12,6 @@ import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Wording;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,9 +48,6 @@ public final class InitCommand extends Verb implements TopCommand {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--registry-url", paramLabel = "URL", description = "URL of a schema registry (optional). Default: none")
-    private URI registryUrl;
-
     @Option(
             names = "--secure",
             description = "Turn on access control: create certificates and passwords. The brokers then require a login.")
@@ -66,7 +62,7 @@ public final class InitCommand extends Verb implements TopCommand {
         Map<String, String> byNode = byNode();
         ClusterConfig config = MachineFolders.create(
                 folder,
-                new Blueprint(name, List.copyOf(byNode.keySet()), options.profile, Optional.ofNullable(registryUrl),
+                new Blueprint(name, List.copyOf(byNode.keySet()), options.profile, Optional.ofNullable(options.registryUrl),
                         Optional.ofNullable(options.dataset), secure,
                         noGuests.stream().sorted().map(node -> new GuestlessVoter(node, false)).toList()),
                 byNode,

@@ -14,7 +14,10 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Kafka's configuration of one node: infra/broker.properties plus what differs from node to node. */
@@ -22,6 +25,11 @@ public final class BrokerProperties {
     public static final String CONTROLLER_LISTENER = "CONTROLLER";
     static final String BROKER_LISTENER = "BROKER";
     private static final String USERS_LISTENER = "USERS";
+    private static final String FORWARDED_LISTENER = "FORWARDED";
+
+    /** Environment: the host and port from which {@link Ports#FORWARDED} is forwarded, as clients see them. */
+    private static final String FORWARDED_ADDRESS = "HOLDFAST_FORWARDED_ADDRESS";
+
     private static final String RESOURCE = "/broker.properties";
     private static final String FETCH_TIMEOUT = "controller.quorum.fetch.timeout.ms";
     /**
@@ -35,6 +43,10 @@ public final class BrokerProperties {
 
     /** @param folder where the broker and the controller keep their logs, and the node its certificates */
     public static Properties of(NodeConfig config, NodeFolder folder) {
+        return of(config, folder, System.getenv());
+    }
+
+    static Properties of(NodeConfig config, NodeFolder folder, Map<String, String> environment) {
         Properties properties = shared();
         properties.setProperty("node.id", Integer.toString(config.id()));
         properties.setProperty("log.dirs", folder.kafka().toString());
@@ -44,6 +56,9 @@ public final class BrokerProperties {
         properties.setProperty("advertised.listeners", listeners(config.host(), secure));
         if (secure) {
             secure(properties, folder.secrets());
+            Optional.ofNullable(environment.get(FORWARDED_ADDRESS))
+                    .filter(address -> !address.isBlank())
+                    .ifPresent(address -> addForwardedListener(properties, config.address(), address.strip()));
         }
         properties.setProperty("controller.quorum.bootstrap.servers", controllers(config.cluster()));
         int place = Math.max(0, slowFirst(config.cluster()).indexOf(config.node()));
@@ -89,10 +104,21 @@ public final class BrokerProperties {
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;");
         // KIP-368: a connection shows its password again, so one that was changed ends it.
         properties.setProperty(users + "scram-sha-512.connections.max.reauth.ms", "30000");
-        properties.setProperty("ssl.principal.mapping.rules", "RULE:^CN=([a-z]+),.*$/$1/");
+        properties.setProperty("ssl.principal.mapping.rules", "RULE:^CN=([a-z]+),.*$/$1/,RULE:^CN=(program[.][a-z0-9.-]+),.*$/$1/");
         properties.setProperty("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         properties.setProperty(
                 "super.users", "User:" + ServiceName.BROKER + ";User:" + ServiceName.ADMINISTRATOR);
+    }
+
+    /** A client follows the addresses that the brokers name, so a forwarded port needs a listener that names the forwarded address. */
+    private static void addForwardedListener(Properties properties, String own, String forwarded) {
+        if (!forwarded.matches("[A-Za-z0-9.-]+:\\d{1,5}")) {
+            throw new IllegalArgumentException(FORWARDED_ADDRESS + " '" + forwarded + "' must be HOST:PORT, for example 127.0.0.1:29091");
+        }
+        BiConsumer<String, String> append = (key, more) -> properties.setProperty(key, properties.getProperty(key) + "," + more);
+        append.accept("listeners", FORWARDED_LISTENER + "://" + own + ":" + Ports.FORWARDED);
+        append.accept("advertised.listeners", FORWARDED_LISTENER + "://" + forwarded);
+        append.accept("listener.security.protocol.map", FORWARDED_LISTENER + ":SSL");
     }
 
     private static String listeners(String host, boolean secure) {

@@ -1,6 +1,7 @@
 package dev.holdfast.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
@@ -9,6 +10,7 @@ import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.core.node.GuestlessVoter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -55,5 +57,30 @@ class BrokerPropertiesTest {
                 .map(node -> number(cluster, node, "controller.quorum.fetch.timeout.ms"))
                 .doesNotHaveDuplicates()
                 .isSorted();
+    }
+
+    @Test
+    void onlyAClusterWithAccessControlListensForForwardedClients() {
+        ClusterConfig open = new ClusterConfig(
+                "test",
+                "AAAAAAAAAAAAAAAAAAAAAA",
+                new Net("127.77"),
+                List.of("a", "b", "c"),
+                "fast",
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(advertised(open.secured(true), "127.0.0.1:29091")).endsWith(",FORWARDED://127.0.0.1:29091");
+        assertThat(advertised(open.secured(true), "")).doesNotContain("FORWARDED");
+        assertThat(advertised(open, "127.0.0.1:29091")).doesNotContain("FORWARDED");
+        assertThatThrownBy(() -> advertised(open.secured(true), "29091")).hasMessageContaining("must be HOST:PORT");
+    }
+
+    private static String advertised(ClusterConfig cluster, String forwarded) {
+        return BrokerProperties.of(
+                        new NodeConfig(cluster, "a"),
+                        new ClusterFolder(Path.of("unused")).node("a"),
+                        Map.of("HOLDFAST_FORWARDED_ADDRESS", forwarded))
+                .getProperty("advertised.listeners");
     }
 }

@@ -21,12 +21,20 @@ import java.util.function.Function;
  */
 public record CloudEvent(String id, String type, String source, Instant time, String subject) {
 
+    /** The header of a decision that names what was decided, such as {@code dev.holdfast.NodeFenced}. */
+    public static final String DECISION_TYPE = "ce_decisiontype";
+
     private static final String PREFIX = "ce_";
     private static final String TYPES = "dev.holdfast.";
 
     /** The event that a record of ours is. */
     public static CloudEvent of(String id, Record body, String source, Instant time, String key) {
-        return new CloudEvent(id, TYPES + body.getClass().getSimpleName(), source, time, key.isEmpty() ? null : key);
+        return new CloudEvent(id, typeOf(body), source, time, key.isEmpty() ? null : key);
+    }
+
+    /** The type of an event that has this body. */
+    public static String typeOf(Object body) {
+        return TYPES + body.getClass().getSimpleName();
     }
 
     /** The attributes as headers by name, in the order in which they are written. */

@@ -20,6 +20,10 @@ public final class Codecs {
         this.ids = ids;
     }
 
+    public SchemaIds ids() {
+        return ids;
+    }
+
     /** For a cluster without a registry. */
     public static Codecs derivingIds() {
         return new Codecs(SchemaIds.derived(SchemaCatalogue.load()));

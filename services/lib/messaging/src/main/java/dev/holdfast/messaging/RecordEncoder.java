@@ -1,5 +1,6 @@
 package dev.holdfast.messaging;
 
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.encoding.CloudEvent;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.encoding.signature.RecordSigner;
@@ -80,6 +81,9 @@ public final class RecordEncoder {
     public Headers headers(String eventId, String key, Record body) {
         RecordHeaders headers = new RecordHeaders();
         CloudEvent.of(eventId, body, source, clock.instant(), key).headers().forEach(headers::add);
+        if (body instanceof Decision decision) {
+            headers.add(CloudEvent.DECISION_TYPE, CloudEvent.typeOf(decision.event()).getBytes(StandardCharsets.UTF_8));
+        }
         return headers;
     }
 

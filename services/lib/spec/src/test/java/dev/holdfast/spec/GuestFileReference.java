@@ -23,6 +23,7 @@ final class GuestFileReference {
 
             A YAML file describes a [guest](guests.md). [guest.yaml](../infra/examples/guest.yaml) and
             [vm.yaml](../infra/examples/vm.yaml) are examples, and `guest add FILE --check` checks yours.
+            [guest.schema.json](../infra/examples/guest.schema.json) gives [editors](apply.md#help-in-your-editor) the same keys.
 
             - A duration is a whole number and a unit: `500ms`, `5s`, `10m`, `24h`. In `backup` it may also be `14d` or `8w`.
             - A size is a whole number and a unit: `512MiB`, `20GiB`.

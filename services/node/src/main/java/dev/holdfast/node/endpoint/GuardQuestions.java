@@ -26,7 +26,7 @@ public final class GuardQuestions {
     /** Anybody may ask over HTTP, so the guard gets one connection at a time, and few in a second. */
     private static final Duration KEPT = Duration.ofMillis(500);
 
-    private record Known(PromiseStatus status, List<String> guests) {}
+    private record Known(PromiseStatus status, List<GuestView> guests) {}
 
     private final String clusterId;
     private final Path runFolder;
@@ -41,7 +41,12 @@ public final class GuardQuestions {
     /** Empty if the guard does not answer, or is of an older release. */
     public Optional<GuardAnswer> answer() {
         return known().map(found -> new GuardAnswer(
-                clusterId, found.status().onPromises(), found.status().unacknowledged(), found.guests()));
+                clusterId, found.status().onPromises(), found.status().unacknowledged(), names(found.guests())));
+    }
+
+    /** The guests that run here; none if the guard does not answer. */
+    public List<GuestView> guests() {
+        return known().map(Known::guests).orElse(List.of());
     }
 
     /** Empty also if it is not armed. */
@@ -69,11 +74,13 @@ public final class GuardQuestions {
         return Optional.empty();
     }
 
-    private static List<String> running(List<GuestView> guests) {
+    private static List<GuestView> running(List<GuestView> guests) {
         return guests.stream()
                 .filter(guest -> guest.phase() == GuestView.Phase.RUNNING || guest.phase() == GuestView.Phase.FROZEN)
-                .map(GuestView::guest)
-                .sorted()
                 .toList();
+    }
+
+    private static List<String> names(List<GuestView> guests) {
+        return guests.stream().map(GuestView::guest).sorted().toList();
     }
 }

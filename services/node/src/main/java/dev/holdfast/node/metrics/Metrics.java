@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -66,11 +67,13 @@ public final class Metrics implements AutoCloseable {
      * @param logDisk empty if this node keeps no part of the log, or its disk was not looked at yet
      * @param lag records by which what was read of the log is behind its end; empty if that is not known
      * @param promises empty unless the guard is armed and exchanges promises
+     * @param uses of the guests that run here
      */
     public record Sample(
             boolean beats, Duration leaseMargin, Duration guardMargin, boolean decides, List<CopyStatus> copies, PoolHealth pool,
             Optional<ClusterView> cluster, Collection<NodeState> nodes, Collection<GuestState> guests,
-            Map<String, Instant> certificates, Optional<LogDiskRoom> logDisk, OptionalLong lag, Optional<PromiseStatus> promises) {}
+            Map<String, Instant> certificates, Optional<LogDiskRoom> logDisk, OptionalLong lag, Optional<PromiseStatus> promises,
+            List<GuestUse> uses) {}
 
     private final PrometheusMeterRegistry registry;
     private final String node;
@@ -104,6 +107,7 @@ public final class Metrics implements AutoCloseable {
             own(sample);
             promises(sample);
             cluster(sample);
+            uses(sample);
             readiness(sample);
             protection(sample);
             fencing(sample);
@@ -208,6 +212,26 @@ public final class Metrics implements AutoCloseable {
         gauge("holdfast_guest_phase", "1 for the phase that the log says the guest is in.", phases);
         gauge("holdfast_guest_wanted", "1 if the guest should run: started by its owner, not in error, and the cluster is not stopped.", wanted);
         gauge("holdfast_guest_answering", "1 if the guest runs and its probe says that it answers.", answering);
+    }
+
+    private void uses(Sample sample) {
+        perGuest(sample, Family.Kind.COUNTER, "cpu_seconds_total", "Processor time of the guest's processes in this run.", GuestUse::cpuSeconds);
+        perGuest(sample, Family.Kind.GAUGE, "memory_bytes", "Memory that the guest's processes hold, without the page cache.",
+                GuestUse::memoryBytes);
+        perGuest(sample, Family.Kind.COUNTER, "disk_read_bytes_total", "Bytes that the guest has read from disks in this run.",
+                GuestUse::readBytes);
+        perGuest(sample, Family.Kind.COUNTER, "disk_written_bytes_total", "Bytes that the guest has written to disks in this run.",
+                GuestUse::writtenBytes);
+        Map<Tags, Long> sizes = new HashMap<>();
+        sample.guests().forEach(guest -> guest.disks().forEach((file, bytes) -> sizes.put(Tags.of("guest", guest.name(), "disk", file), bytes)));
+        gauge("holdfast_guest_disk_size_bytes", "Size of a virtual machine's disk, as the log says.", sizes);
+    }
+
+    private void perGuest(Sample sample, Family.Kind kind, String name, String help, Function<GuestUse, Number> value) {
+        Map<Tags, Number> values = new HashMap<>();
+        sample.uses().forEach(use -> values.put(Tags.of("guest", use.guest(), "node", node), value.apply(use)));
+        values.values().removeIf(Objects::isNull);
+        family(kind, "holdfast_guest_" + name, help).set(values);
     }
 
     private void protection(Sample sample) {

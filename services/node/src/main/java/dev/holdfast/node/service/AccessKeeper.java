@@ -79,8 +79,9 @@ public final class AccessKeeper extends ThreadService {
         AccessList applied = secrets.accessList();
         while (!Thread.currentThread().isInterrupted()) {
             AccessList list = topic.readToEnd();
-            // An older release has kept this version without its second factors.
-            boolean isFuller = list.version() == applied.version() && !list.factors().equals(applied.factors());
+            // An older release has kept this version without its second factors or its programs.
+            boolean isFuller = list.version() == applied.version()
+                    && !(list.factors().equals(applied.factors()) && list.programs().equals(applied.programs()));
             if (list.version() > applied.version() || isFuller) {
                 certificates.apply(list, Instant.now());
                 applied = list;

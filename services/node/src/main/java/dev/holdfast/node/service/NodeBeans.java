@@ -38,6 +38,7 @@ import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.Follower;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.node.endpoint.GuardQuestions;
+import dev.holdfast.node.metrics.GuestUse;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Metrics;
 import dev.holdfast.node.metrics.Tally;
@@ -312,7 +313,10 @@ final class NodeBeans {
                 quorum.map(QuorumService::decides).orElse(false),
                 copies.get(), poolHere.get(), watch.cluster(), watch.nodes().values(), watch.guests().values(),
                 agent.isPresent() ? folder.secrets().certificates() : Map.of(),
-                diskHere.get(), watch.lag(), agent.flatMap(beating -> beating.promises().or(guard::promises)));
+                diskHere.get(), watch.lag(), agent.flatMap(beating -> beating.promises().or(guard::promises)),
+                agent.isPresent()
+                        ? guard.guests().stream().map(guest -> GuestUse.measure(guest.guest(), guest.processes())).toList()
+                        : List.of());
         return new Metrics(meters, config.node(), samples, tally);
     }
 

@@ -8,10 +8,14 @@ import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.node.DecisionWatch;
 import dev.holdfast.cluster.security.ServiceName;
 import dev.holdfast.encoding.Codecs;
+import dev.holdfast.gateway.GatewayService;
+import dev.holdfast.gateway.GatewaySettings;
 import dev.holdfast.guard.LiveAddress;
 import dev.holdfast.heartbeat.incarnation.Agent;
 import dev.holdfast.heartbeat.incarnation.KafkaClients;
+import dev.holdfast.messaging.security.Program;
 import dev.holdfast.node.NodeService;
+import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.endpoint.OwnLease;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.node.roles.RoleKeeper;
@@ -20,6 +24,7 @@ import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +54,7 @@ public final class NodeServices implements NodeService {
     private final Routes routes;
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
+    private Optional<GatewayService> gateway = Optional.empty();
     private Optional<BrokerKeeper> broker = Optional.empty();
     private final List<RoleKeeper> roles = new ArrayList<>();
     private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
@@ -140,13 +146,30 @@ public final class NodeServices implements NodeService {
         broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own, watch)));
         quorum.ifPresent(own -> roles.add(
                 new RoleKeeper(config, folder.run(), ServiceName.QUORUM, new QuorumRoles(own, voters), watch)));
+        gateway = quorum.map(own -> new GatewayService(gatewaySettings(watch), own::decides));
         context.getBean(IdsFirst.class).thenStart(() -> {
             watch.begin(clients.reader("decisions"));
             quorum.ifPresent(QuorumService::start);
             roles.forEach(RoleKeeper::start);
             followers.start();
             agent.ifPresent(Agent::start);
+            gateway.ifPresent(GatewayService::start);
         });
+    }
+
+    /** It writes commands for others, as the server of requests does, so it has the broker's rights too. */
+    private GatewaySettings gatewaySettings(DecisionWatch watch) {
+        return new GatewaySettings(
+                config.cluster(), folder.root().toAbsolutePath().getParent(), new BrokerClients(config, folder, ServiceName.BROKER).settings(),
+                context.getBean(Codecs.class), watch::state, this::programs);
+    }
+
+    private Map<String, Program> programs() {
+        try {
+            return config.cluster().secure() ? folder.secrets().accessList().programs() : Map.of();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private void noteLiveAddress() {
@@ -187,6 +210,7 @@ public final class NodeServices implements NodeService {
         }
         roles.forEach(RoleKeeper::close);
         requests.ifPresent(RequestServer::close);
+        gateway.ifPresent(GatewayService::close);
         context.findBean(Agent.class).ifPresent(endOfHeartbeats);
         context.getBean(Followers.class).close();
         context.close();

@@ -43,6 +43,7 @@ public final class Measures implements AutoCloseable {
     public Optional<LogDiskRoom> logDisk = Optional.empty();
     public OptionalLong lag = OptionalLong.empty();
     public Optional<PromiseStatus> promises = Optional.empty();
+    public List<GuestUse> uses = List.of();
     public Map<String, Instant> certificates = Map.of();
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -79,7 +80,8 @@ public final class Measures implements AutoCloseable {
 
     private Metrics.Sample sample() {
         return new Metrics.Sample(
-                true, leaseMargin, guardMargin, decides, copies, pool, cluster, nodes, guests, certificates, logDisk, lag, promises);
+                true, leaseMargin, guardMargin, decides, copies, pool, cluster, nodes, guests, certificates, logDisk, lag, promises,
+                uses);
     }
 
     @Override

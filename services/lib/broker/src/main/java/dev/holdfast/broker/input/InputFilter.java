@@ -1,5 +1,6 @@
 package dev.holdfast.broker.input;
 
+import dev.holdfast.messaging.GatewayTopics;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.io.IOException;
@@ -26,7 +27,8 @@ import org.apache.kafka.network.Request;
 import org.apache.kafka.server.common.RequestLocal;
 
 /**
- * Holds what is written to the decision maker's input topics to {@link BatchLimits}, before Kafka sees the request. So
+ * Holds what is written to the decision maker's input topics, and to those of programs, to {@link BatchLimits},
+ * before Kafka sees the request. So
  * no reader of any release has to unpack more. {@code compression.type=uncompressed} would not do: the broker would
  * unpack it all into its heap.
  */
@@ -85,14 +87,19 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
         String name = data.name().isEmpty() ? names.apply(data.topicId()).orElse("") : data.name();
         for (Topic topic : TopicCatalogue.INPUTS) {
             if (topic.name().equals(name)) {
-                data.partitionData().forEach(partition -> filter(topic, partition));
+                BatchLimits limits = new BatchLimits(topic.maxMessageBytes(), topic.isCompacted());
+                data.partitionData().forEach(partition -> filter(name, limits, partition));
             }
+        }
+        if (GatewayTopics.isOfRequests(name)) {
+            data.partitionData()
+                    .forEach(partition -> filter(name, new BatchLimits(GatewayTopics.REQUEST_BYTES, false), partition));
         }
     }
 
-    private static void filter(Topic topic, PartitionProduceData partition) {
+    private static void filter(String topic, BatchLimits limits, PartitionProduceData partition) {
         try {
-            firstBatch(topic, partition).ifPresent(batch -> shorten(topic, batch, partition));
+            firstBatch(limits, partition).ifPresent(batch -> shorten(topic, limits, batch, partition));
         } catch (ApiException refused) {
             throw refused;
         } catch (RuntimeException broken) {
@@ -104,7 +111,7 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
      * Empty also where Kafka refuses it without unpacking: more than one batch, another format, too large, a wrong
      * checksum.
      */
-    private static Optional<DefaultRecordBatch> firstBatch(Topic topic, PartitionProduceData partition) {
+    private static Optional<DefaultRecordBatch> firstBatch(BatchLimits limits, PartitionProduceData partition) {
         if (!(partition.records() instanceof MemoryRecords records)) {
             return Optional.empty();
         }
@@ -112,22 +119,21 @@ public final class InputFilter extends KafkaRequestHandlerPoolFactory {
         return batches.hasNext()
                         && batches.next() instanceof DefaultRecordBatch batch
                         && (batch.isCompressed() || batch.sizeInBytes() > HARMLESS_BYTES)
-                        && batch.sizeInBytes() <= topic.maxMessageBytes()
+                        && batch.sizeInBytes() <= limits.recordBytes()
                         && !batches.hasNext()
                         && batch.isValid()
                 ? Optional.of(batch)
                 : Optional.empty();
     }
 
-    private static void shorten(Topic topic, DefaultRecordBatch batch, PartitionProduceData partition) {
+    private static void shorten(
+            String topic, BatchLimits limits, DefaultRecordBatch batch, PartitionProduceData partition) {
         if (batch.countOrNull() > MOST_RECORDS) {
             throw new RecordBatchTooLargeException("The batch for " + topic + " has " + batch.countOrNull()
                     + " records. Send at most " + MOST_RECORDS + " at once.");
         }
         try {
-            new BatchLimits(topic.maxMessageBytes(), topic.isCompacted())
-                    .shorten(batch)
-                    .ifPresent(shorter -> partition.setRecords(MemoryRecords.readableRecords(shorter)));
+            limits.shorten(batch).ifPresent(shorter -> partition.setRecords(MemoryRecords.readableRecords(shorter)));
         } catch (IOException broken) {
             throw new InvalidRecordException("The batch cannot be unpacked: " + broken);
         }

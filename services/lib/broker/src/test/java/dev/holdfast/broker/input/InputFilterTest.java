@@ -91,6 +91,18 @@ class InputFilterTest {
     }
 
     @Test
+    void aProgramsRequestIsLimitedToo() throws IOException {
+        PartitionProduceData partition = new PartitionProduceData()
+                .setRecords(Batches.of(CompressionType.ZSTD, 0, List.of(record(null, ZEROS))));
+
+        new InputFilter(_ -> Optional.empty())
+                .filter(new TopicProduceData().setName("requests.ci").setPartitionData(List.of(partition)));
+
+        assertThat(Batches.read((MemoryRecords) partition.records()).getFirst().sizeInBytes())
+                .isLessThan(1_000);
+    }
+
+    @Test
     void whatTheDecisionMakerWritesIsNotTouched() throws IOException {
         MemoryRecords sent = Batches.of(CompressionType.LZ4, 0, List.of(record(null, new byte[MB])));
 

@@ -19,6 +19,9 @@ public final class Ports {
     /** Kafka clients of operators and auditors, in a cluster with access control. */
     public static final int USERS = 19096;
 
+    /** Kafka clients with certificates that come through a forwarded port, as from the host of docker-compose.yml. Usually closed. */
+    public static final int FORWARDED = 19087;
+
     /** Requests of people with names of their own, and of nodes, on the voters of a cluster with access control. */
     public static final int REQUESTS = 19091;
     /** Screens, serial lines and logs of guests; open only while a viewer is expected. */

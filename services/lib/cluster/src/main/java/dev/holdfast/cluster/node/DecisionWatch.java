@@ -1,9 +1,11 @@
 package dev.holdfast.cluster.node;
 
 import dev.holdfast.core.event.Decision;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.state.Progress;
 import dev.holdfast.encoding.Received;
 import dev.holdfast.encoding.RegisteredSchemas;
 import dev.holdfast.encoding.StateKey;
@@ -213,6 +215,11 @@ public final class DecisionWatch implements AutoCloseable {
     /** The cluster as a whole; empty before it was read, or decided. */
     public Optional<ClusterView> cluster() {
         return hasReachedEnd ? Optional.ofNullable(cluster) : Optional.empty();
+    }
+
+    /** All of it as one state, without the decision maker's progress; empty before it was read, or decided. */
+    public Optional<ClusterState> state() {
+        return cluster().map(view -> view.with(new Progress(-1, 0), nodes(), guests()));
     }
 
     /** Per guest for how long no other state of it has been read. */

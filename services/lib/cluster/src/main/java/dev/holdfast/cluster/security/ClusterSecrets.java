@@ -66,6 +66,11 @@ public record ClusterSecrets(Path folder) {
         return folder.resolve(user + ".ticket");
     }
 
+    /** Holds all that a program needs to connect, until a person has copied it. */
+    public Path folderOfProgram(String name) {
+        return folder.resolve("programs").resolve(name);
+    }
+
     /** Public key of a node's signatures, as the settings name it: X.509, base64. */
     public Path signingKeyOf(String node) {
         return folder.resolve("nodes").resolve(node + ".pub");

@@ -41,7 +41,7 @@ public final class Oversized {
     }
 
     /** The first line of a note; empty for any other value. */
-    static Optional<String> reasonIn(byte[] value) {
+    public static Optional<String> reasonIn(byte[] value) {
         int mark = MARK_BYTES.length;
         if (value == null || value.length < mark || !Arrays.equals(value, 0, mark, MARK_BYTES, 0, mark)) {
             return Optional.empty();

@@ -2,6 +2,7 @@ package dev.holdfast.messaging.security;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,18 +40,20 @@ public record AccessList(
         Map<String, Person> people,
         long certificateSeconds,
         boolean encryptedCopies,
-        SecondFactors factors) {
+        SecondFactors factors,
+        Map<String, Program> programs) {
 
     public static final Duration DEFAULT_LIFETIME = Duration.ofDays(2 * 365);
 
     /** Of a cluster that has none yet. */
     public static final AccessList NONE = new AccessList(
             new Revision(0, "", "", ""), List.of(), List.of(), Map.of(), Map.of(), List.of(), Map.of(),
-            DEFAULT_LIFETIME.toSeconds(), false, SecondFactors.NONE);
+            DEFAULT_LIFETIME.toSeconds(), false, SecondFactors.NONE, Map.of());
 
     private static final int MOST_AUTHORITIES = 8;
     private static final int MOST_REVOKED = 2000;
     private static final int MOST_PEOPLE = 200;
+    private static final int MOST_PROGRAMS = 20;
     private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** Who made a version, when (ISO 8601), and what it changes. Version 0 is not on the log. */
@@ -66,9 +69,11 @@ public record AccessList(
         revoked = List.copyOf(revoked);
         people = Collections.unmodifiableMap(new TreeMap<>(people));
         factors = Objects.requireNonNullElse(factors, SecondFactors.NONE).onlyOf(people.keySet());
+        programs = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(programs, Map.of())));
         requireAtMost(authorities.size(), MOST_AUTHORITIES, "authorities", "'./holdfast security authority retire' ends the old ones");
         requireAtMost(revoked.size(), MOST_REVOKED, "revoked certificates", "renew the authority and retire the old one instead");
         requireAtMost(people.size(), MOST_PEOPLE, "people", "remove some with './holdfast security user remove'");
+        requireAtMost(programs.size(), MOST_PROGRAMS, "programs", "remove some with './holdfast security user remove'");
     }
 
     private static void requireAtMost(int count, int most, String what, String remedy) {
@@ -95,10 +100,12 @@ public record AccessList(
         return Optional.ofNullable(JSON.readValue(json, AccessList.class)).orElseThrow(() -> new IOException("no access list"));
     }
 
-    /** A release before 0.4 writes a list without the second factors, which must not turn them off. */
+    /** An older release writes a list without the second factors or the programs, which must not end them. */
     static AccessList parse(byte[] json, AccessList before) throws IOException {
         AccessList read = parse(json);
-        return JSON.readTree(json).has("factors") ? read : read.with(before.factors());
+        JsonNode written = JSON.readTree(json);
+        return read.with(written.has("factors") ? read.factors() : before.factors())
+                .withPrograms(written.has("programs") ? read.programs() : before.programs());
     }
 
     public String json() {
@@ -124,7 +131,7 @@ public record AccessList(
 
     public AccessList with(Revision next) {
         return new AccessList(
-                next, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
+                next, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     /** The node that holds the key of the newest authority; empty if none does. */
@@ -138,12 +145,12 @@ public record AccessList(
                 .map(each -> each.equals(next.getLast()) ? node : authorityNodes.get(authorities.indexOf(each)))
                 .toList();
         return new AccessList(
-                revision, next, nodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
+                revision, next, nodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     public AccessList withIssuers(Map<String, String> next) {
         return new AccessList(
-                revision, authorities, authorityNodes, next, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors);
+                revision, authorities, authorityNodes, next, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     /** @param key the public key of the node's machine: X.509, base64 */
@@ -151,13 +158,13 @@ public record AccessList(
         Map<String, List<String>> next = new TreeMap<>(shutOut);
         next.put(node, plus(shutOut.getOrDefault(node, List.of()), NodeCertificate.fingerprint(key)));
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, next, revoked, people, certificateSeconds, encryptedCopies, factors);
+                revision, authorities, authorityNodes, issuers, next, revoked, people, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     public AccessList withRevoked(BigInteger serial) {
         List<String> next = plus(revoked, serial.toString(16));
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, shutOut, next, people, certificateSeconds, encryptedCopies, factors);
+                revision, authorities, authorityNodes, issuers, shutOut, next, people, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     /** @param person empty to remove the name */
@@ -165,22 +172,34 @@ public record AccessList(
         Map<String, Person> next = new TreeMap<>(people);
         next.compute(name, (_, _) -> person.orElse(null));
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, shutOut, revoked, next, certificateSeconds, encryptedCopies, factors);
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, next, certificateSeconds, encryptedCopies, factors, programs);
     }
 
     public AccessList withLifetime(Duration next) {
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, next.toSeconds(), encryptedCopies, factors);
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, next.toSeconds(), encryptedCopies, factors, programs);
     }
 
     public AccessList withEncryptedCopies() {
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, true, factors);
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, true, factors, programs);
     }
 
     public AccessList with(SecondFactors next) {
         return new AccessList(
-                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, next);
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, next, programs);
+    }
+
+    /** @param program empty to remove the name */
+    public AccessList withProgram(String name, Optional<Program> program) {
+        Map<String, Program> next = new TreeMap<>(programs);
+        next.compute(name, (_, _) -> program.orElse(null));
+        return withPrograms(next);
+    }
+
+    private AccessList withPrograms(Map<String, Program> next) {
+        return new AccessList(
+                revision, authorities, authorityNodes, issuers, shutOut, revoked, people, certificateSeconds, encryptedCopies, factors, next);
     }
 
     private static List<String> plus(List<String> some, String more) {

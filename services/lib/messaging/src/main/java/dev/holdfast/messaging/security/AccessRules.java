@@ -1,5 +1,6 @@
 package dev.holdfast.messaging.security;
 
+import dev.holdfast.messaging.GatewayTopics;
 import dev.holdfast.spec.yaml.Problems;
 import dev.holdfast.spec.yaml.YamlDocument;
 import dev.holdfast.spec.yaml.YamlSection;
@@ -58,6 +59,20 @@ public final class AccessRules {
                 .toList();
     }
 
+    /** Those of a program. It cannot read the other topics, because specifications may hold passwords. */
+    public static List<AclBinding> ofProgram(String name, Program program) {
+        String principal = "User:" + program.principal(name);
+        return List.of(
+                rule(principal, "topic " + GatewayTopics.FEED, AclOperation.READ),
+                rule(principal, "topic " + GatewayTopics.requestsOf(name), AclOperation.WRITE),
+                rule(principal, "group " + name + ".*", AclOperation.READ),
+                rule(principal, "group connect-" + name + ".*", AclOperation.READ));
+    }
+
+    private static AclBinding rule(String principal, String resource, AclOperation operation) {
+        return new AclBinding(pattern(resource), new AccessControlEntry(principal, ANY_HOST, operation, AclPermissionType.ALLOW));
+    }
+
     /** The shared operator has no second factor. Where one is required, it is an auditor. */
     public static List<AclBinding> under(SecondFactors factors) {
         List<AclBinding> rules = all();
@@ -85,13 +100,14 @@ public final class AccessRules {
     }
 
     /**
-     * Makes the brokers judge by these rules, those of people, and no other.
+     * Makes the brokers judge by these rules, those of people and programs, and no other.
      *
      * @return how many rules there are
      * @throws ExecutionException with Kafka's reason
      */
-    public static int apply(Admin admin, SecondFactors factors) throws ExecutionException, InterruptedException {
-        List<AclBinding> wanted = under(factors);
+    public static int apply(Admin admin, AccessList list) throws ExecutionException, InterruptedException {
+        List<AclBinding> wanted = under(list.factors());
+        list.programs().forEach((name, program) -> wanted.addAll(ofProgram(name, program)));
         Collection<AclBinding> present = admin.describeAcls(AclBindingFilter.ANY).values().get();
         admin.createAcls(wanted.stream().filter(rule -> !present.contains(rule)).toList()).all().get();
         admin.deleteAcls(present.stream()

@@ -102,7 +102,7 @@ public final class FirstStart {
                 context, new GuestAddresses(context.config().reach(), guests.values()).addressed(wanted),
                 known == null ? null : known.spec(), state);
         GuestSpec addressed = isCopy && wanted.machine() != null ? ProcessorChoice.withCpu(fixed, wanted.machine().cpu()) : fixed;
-        GuestSpec tied = new SpecEdit(addressed).set("nodes.preferred=").set("nodes.allowed=[" + node.name() + "]").done();
+        GuestSpec tied = tiedTo(node.name(), addressed);
         (known == null ? context.operator().add(tied, null, false) : context.operator().declare(tied)).orFailed();
         if (wanted.requestedState() != RequestedState.STARTED) {
             return "%s is added, but its file says not to start it. After it has run on %s, allow other nodes with: %s"
@@ -112,6 +112,11 @@ public final class FirstStart {
         context.operator().change(tied, isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed).orFailed();
         return "%s runs on %s. Other nodes can take over once they have a replica. Check with './holdfast replicas'."
                 .formatted(wanted.name(), node.name());
+    }
+
+    /** The guest as it is declared until its first start. */
+    public static GuestSpec tiedTo(String node, GuestSpec spec) {
+        return new SpecEdit(spec).set("nodes.preferred=").set("nodes.allowed=[" + node + "]").done();
     }
 
     private void awaitStarted(String guest) {

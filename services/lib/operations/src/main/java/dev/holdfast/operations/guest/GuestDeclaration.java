@@ -48,7 +48,48 @@ public record GuestDeclaration(OperationContext context) {
      * @param fresh start with an empty volume, even if a removed guest left data
      */
     public Result add(GuestSpec spec, boolean replace, boolean fresh) {
-        ClusterState state = new StateReader(context.access()).stateOrEmpty();
+        return add(spec, replace, fresh, new StateReader(context.access()).stateOrEmpty());
+    }
+
+    /** Adds or changes a guest, unless it is already as wanted: then nothing is written, and the result is empty. */
+    public Optional<Result> match(WantedGuest wanted) {
+        ClusterState state = new StateReader(context.access()).state();
+        GuestState known = state.guests().get(wanted.spec().name());
+        GuestSpec spec = wanted.specFor(known);
+        return isInForce(preview(spec, state), known) ? Optional.empty() : Optional.of(add(spec, true, false, state));
+    }
+
+    /** @param known null if there is no such guest */
+    public static boolean isInForce(GuestSpec preview, GuestState known) {
+        return known != null && !known.removing() && preview.equals(known.specInForce());
+    }
+
+    /**
+     * The specification with all that {@link #add} would fill in. Nothing is written or said.
+     *
+     * @throws Failure if it is refused before the cluster is asked
+     */
+    public GuestSpec preview(GuestSpec spec, ClusterState state) {
+        OperationContext silent = new OperationContext(context.operator(), context.connect(), context.data(), _ -> {});
+        GuestState known = state.guests().get(spec.name());
+        GuestSpec addressed = addressed(spec, known, state);
+        if (known == null) {
+            requireRoom(state.guests().size());
+            return FixedHardware.of(silent, addressed, null, state);
+        }
+        GuestSpec checked =
+                new SpecChange(silent, known, FixedHardware.of(silent, addressed, known.spec(), state)).checked();
+        return checked.storedAs() == null
+                ? checked.with(GuestSpec::storedAs, known.spec().storedAs())
+                : checked;
+    }
+
+    private GuestSpec addressed(GuestSpec spec, GuestState known, ClusterState state) {
+        return new GuestAddresses(context.config().reach(), state.guests().values())
+                .addressed(SpecText.unmasked(spec, known));
+    }
+
+    private Result add(GuestSpec spec, boolean replace, boolean fresh, ClusterState state) {
         GuestState known = state.guests().get(spec.name());
         if (known == null) {
             requireRoom(state.guests().size());
@@ -56,9 +97,7 @@ public record GuestDeclaration(OperationContext context) {
             throw Failure.failed("guest " + spec.name()
                     + " already exists. Change it with 'guest set', or add --replace to use this file");
         }
-        GuestSpec addressed = new GuestAddresses(
-                        context.config().reach(), state.guests().values())
-                .addressed(SpecText.unmasked(spec, known));
+        GuestSpec addressed = addressed(spec, known, state);
         warnOfNetwork(addressed, state);
         return known == null
                 ? new Result(addNew(addressed, state, fresh), List.of())

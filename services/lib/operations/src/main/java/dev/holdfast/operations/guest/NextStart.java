@@ -25,7 +25,7 @@ public final class NextStart {
     private NextStart() {}
 
     /** The changes that wait for the next start, of a machine's lists only their names; none if the guest does not run. */
-    static List<String> keys(GuestState known, GuestSpec changed) {
+    public static List<String> keys(GuestState known, GuestSpec changed) {
         if (known.runners().isEmpty()) {
             return List.of();
         }

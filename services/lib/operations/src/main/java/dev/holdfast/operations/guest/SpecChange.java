@@ -33,12 +33,17 @@ record SpecChange(OperationContext context, GuestState known, GuestSpec changed)
 
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    GuestDeclaration.Result declare() {
+    /** The specification to declare. */
+    GuestSpec checked() {
         boolean isOnZfs = context.config().dataset().isPresent();
         requireStorage(known.spec(), changed, isOnZfs ? VolumeKind.ZFS : VolumeKind.DIRECTORY);
         resized().forEach(this::requireNotSmaller);
         requireDisksFit();
-        GuestSpec spec = withSlots();
+        return withSlots();
+    }
+
+    GuestDeclaration.Result declare() {
+        GuestSpec spec = checked();
         // To declare a guest that is being removed takes the removal back.
         Operator.Answer answer = FailoverWarning.declare(
                 context,

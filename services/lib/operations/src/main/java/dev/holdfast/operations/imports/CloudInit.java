@@ -54,9 +54,7 @@ public record CloudInit(
                         "'" + other + "': --gateway and --dns take an IPv4 address, and need --address and --bridge");
             }
         }
-        if (!SearchPath.here().has(PROGRAM)) {
-            throw Failure.failed("genisoimage is not installed. Run: apt-get install genisoimage");
-        }
+        requireProgram();
     }
 
     CloudInit withAgent() {
@@ -96,16 +94,33 @@ public record CloudInit(
     /** Its files are YAML, of which JSON is a form. */
     @Override
     public void bring(Path to, LongConsumer done) {
+        Map<String, String> files = new HashMap<>(Map.of("user-data", HEADER + json(userData())));
+        if (address != null) {
+            files.put("network-config", json(Map.of("version", 1, "config", List.of(card()))));
+        }
+        writeDisc(to, guest, identity(), files);
+        done.accept(bytes());
+    }
+
+    private static String json(Map<String, ?> fields) {
+        return new ObjectMapper().valueToTree(fields).toString();
+    }
+
+    static void requireProgram() {
+        if (!SearchPath.here().has(PROGRAM)) {
+            throw Failure.failed("genisoimage is not installed. Run: apt-get install genisoimage");
+        }
+    }
+
+    /** @param files by name, beside meta-data */
+    static void writeDisc(Path to, String guest, String instance, Map<String, String> files) {
         Path folder = to.resolveSibling("cloud-init");
-        ObjectMapper json = new ObjectMapper();
         try {
             Files.createDirectories(folder);
-            json.writeValue(
-                    folder.resolve("meta-data").toFile(), Map.of("instance-id", identity(), "local-hostname", guest));
-            Files.writeString(folder.resolve("user-data"), HEADER + json.writeValueAsString(userData()));
-            if (address != null) {
-                json.writeValue(
-                        folder.resolve("network-config").toFile(), Map.of("version", 1, "config", List.of(card())));
+            Files.writeString(
+                    folder.resolve("meta-data"), json(Map.of("instance-id", instance, "local-hostname", guest)));
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                Files.writeString(folder.resolve(file.getKey()), file.getValue());
             }
             Tool.Result made = Tool.run(List.of(
                     PROGRAM,
@@ -120,7 +135,6 @@ public record CloudInit(
             if (made.status() != 0) {
                 throw new IOException(made.said());
             }
-            done.accept(bytes());
         } catch (IOException failed) {
             throw Failure.failed("cannot make the disc for cloud-init: " + Reason.of(failed), failed);
         } finally {

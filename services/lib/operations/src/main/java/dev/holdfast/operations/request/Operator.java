@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -53,8 +54,9 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * when.
  *
  * @param patience how long to wait for an answer; a failover of the log may be under way
+ * @param ids gives each request its id
  */
-public record Operator(ClusterAccess access, String who, String why, Duration patience) {
+public record Operator(ClusterAccess access, String who, String why, Duration patience, Supplier<String> ids) {
 
     private static final Duration POLL = Duration.ofMillis(200);
     /** Records in which the answer to a repeated command is looked for. */
@@ -64,6 +66,11 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
 
     private static final String CLOSED = ". The shared operator only reads where a second factor is required. Set HOLDFAST_USER to your "
             + "own name, and run './holdfast login'";
+
+    /** One whose requests get random ids. */
+    public Operator(ClusterAccess access, String who, String why, Duration patience) {
+        this(access, who, why, patience, () -> UUID.randomUUID().toString());
+    }
 
     /** Whether the schemas in force carry all of the request. Those of an older release may not. */
     public boolean canAsk(OperatorCommand.Request request) {
@@ -99,7 +106,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     }
 
     private Answer ask(OperatorCommand.Request request, Seen seen) {
-        String id = UUID.randomUUID().toString();
+        String id = ids.get();
         try (Timeline events = Timeline.fromNow(access); StateProgress state = StateProgress.fromNow(access)) {
             Position written = write(record(new OperatorCommand(id, who, why, Instant.now(), request, seen)));
             return await(events, state, written, event -> toCommand(id, event));
@@ -122,6 +129,13 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
                 Position written = write(record(command));
                 return await(events, state, written, event -> toCommand(id, event));
             });
+        }
+    }
+
+    /** The answer to the command of that id, if it is among the recent decisions. */
+    public Optional<Answer> recentAnswer(String id) {
+        try (Timeline events = Timeline.fromLast(access, RECENT)) {
+            return answerAmong(events.readToEnd(), id);
         }
     }
 
@@ -203,7 +217,7 @@ public record Operator(ClusterAccess access, String who, String why, Duration pa
     private Answer declare(GuestSpec seen, GuestSpec spec, EarlierData earlier, boolean fresh, boolean onlyNew) {
         ClusterState before = new StateReader(access).stateOrEmpty();
         boolean isConditional = before.hasRules(RulesVersion.V5);
-        String id = UUID.randomUUID().toString();
+        String id = ids.get();
         boolean hasNewSchemas = before.hasRules(RulesVersion.V4);
         GuestState known = before.guests().get(spec.name());
         List<String> changes = known == null || !hasNewSchemas

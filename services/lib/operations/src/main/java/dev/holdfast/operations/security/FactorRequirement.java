@@ -49,10 +49,10 @@ public final class FactorRequirement {
 
     private void set(boolean required, String change) {
         log.change(change, list -> list.with(list.factors().withRequired(required)));
-        SecondFactors factors = log.read().factors();
+        AccessList changed = log.read();
         Attempt.to(
                 "change the rights of operator (run this command again)",
-                () -> AccessRules.apply(log.access().admin(), factors));
+                () -> AccessRules.apply(log.access().admin(), changed));
     }
 
     /** Who could change nothing any more. */

@@ -54,6 +54,9 @@ public final class People {
             throw Failure.badInput("USER '" + name + "': that name is taken. './holdfast security password " + name
                     + "' makes a new password for it");
         }
+        if (log.read().programs().containsKey(name)) {
+            throw Failure.badInput("USER '" + name + "': a program has that name. Choose another");
+        }
         admit(name, role, name + " is added with the role " + role);
     }
 
@@ -102,6 +105,10 @@ public final class People {
     }
 
     Person known(String name) {
+        if (log.read().programs().containsKey(name)) {
+            throw Failure.badInput("USER '" + name + "' is a program, which has no password and no second factor. "
+                    + "'./holdfast security user renew " + name + "' gives it a new certificate");
+        }
         return Optional.ofNullable(log.read().people().get(name)).orElseThrow(() -> Failure.badInput(
                 "USER '" + name + "': no person has this name. List the users with './holdfast security user list'"));
     }

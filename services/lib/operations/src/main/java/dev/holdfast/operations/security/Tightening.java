@@ -5,7 +5,6 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.security.AccessReport;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessRules;
-import dev.holdfast.messaging.security.SecondFactors;
 import dev.holdfast.view.read.AccessReports;
 import dev.holdfast.view.read.ClusterAccess;
 import java.util.function.Consumer;
@@ -21,8 +20,8 @@ public final class Tightening {
      */
     public static void apply(ClusterAccess access, ClusterFolder folder, ClusterConfig config, Consumer<String> progress) {
         AccessLog log = new AccessLog(access, folder, config, progress);
-        SecondFactors factors = AccessLog.inForce(access).factors();
-        progress.accept(Attempt.to("make the access rules", () -> AccessRules.apply(access.admin(), factors)) + " access rules in force");
+        AccessList list = AccessLog.inForce(access);
+        progress.accept(Attempt.to("make the access rules", () -> AccessRules.apply(access.admin(), list)) + " access rules in force");
         AccessList present = log.read();
         if (!present.encryptedCopies()) {
             log.requireEverywhere(present);

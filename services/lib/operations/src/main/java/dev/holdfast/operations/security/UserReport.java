@@ -4,6 +4,7 @@ import dev.holdfast.cluster.factor.FactorUse;
 import dev.holdfast.cluster.factor.HeldFactor;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.AccessRules;
+import dev.holdfast.messaging.security.Program;
 import dev.holdfast.messaging.security.SecondFactors;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.SettingsReader;
@@ -12,14 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Who may change the cluster, and with what, as the log, the brokers and the voters say it now.
  *
  * @param required whether the switch is on
  * @param gaps why a password alone may be enough although it is; empty if it is enforced
+ * @param programs by name; they need no second factor
  */
-public record UserReport(List<Row> rows, boolean required, List<String> gaps) {
+public record UserReport(List<Row> rows, boolean required, List<String> gaps, Map<String, Program> programs) {
 
     /**
      * One user.
@@ -35,7 +38,9 @@ public record UserReport(List<Row> rows, boolean required, List<String> gaps) {
                 .filter(_ -> !list.factors().people().isEmpty())
                 .map(UserReport::held)
                 .orElse(Map.of());
-        List<Row> rows = People.list(access).stream()
+        Stream<People.User> programs = list.programs().entrySet().stream()
+                .map(each -> new People.User(each.getKey(), each.getValue().role(), false));
+        List<Row> rows = Stream.concat(People.list(access).stream(), programs)
                 .map(user -> {
                     Optional<SecondFactors.Factor> factor = list.factors().of(user.name());
                     return new Row(
@@ -51,7 +56,7 @@ public record UserReport(List<Row> rows, boolean required, List<String> gaps) {
                 gaps.add("operator may still write: run './holdfast security factor required'");
             }
         }
-        return new UserReport(rows, list.factors().required(), gaps);
+        return new UserReport(rows, list.factors().required(), gaps, list.programs());
     }
 
     private static Map<String, HeldFactor> held(Supplier<ClusterAccess> administrator) {

@@ -34,7 +34,7 @@ final class FirstRights {
     void grant(Consumer<String> progress) {
         try {
             Admin admin = access.admin();
-            int rules = AccessRules.apply(admin, Attempt.patiently(() -> AccessLog.inForce(access)).factors());
+            int rules = AccessRules.apply(admin, Attempt.patiently(() -> AccessLog.inForce(access)));
             List<String> made = makeUsers(admin);
             progress.accept(rules + " access rules in force" + (made.isEmpty() ? "" : ", users " + String.join(", ", made)));
         } catch (ExecutionException failed) {

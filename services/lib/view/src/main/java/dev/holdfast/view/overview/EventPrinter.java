@@ -51,7 +51,8 @@ public final class EventPrinter {
         return occurrence.summary().replaceAll("\\p{Cntrl}+", " ");
     }
 
-    static Fields fields(Occurrence occurrence) {
+    /** What {@code events -o json} prints of it. */
+    public static Fields fields(Occurrence occurrence) {
         Fields fields = Fields.of("at", occurrence.at())
                 .and("entity", occurrence.entity())
                 .and("summary", occurrence.summary());

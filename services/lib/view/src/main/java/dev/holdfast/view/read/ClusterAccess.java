@@ -119,15 +119,24 @@ public final class ClusterAccess implements AutoCloseable {
                 : to(cluster, folder);
     }
 
+    /** For a node's own process, which has these codecs already, and follows the schemas in force. */
+    public static ClusterAccess sharing(ClusterConfig cluster, Credentials credentials, Codecs codecs) {
+        return new ClusterAccess(cluster, credentials, codecs);
+    }
+
     private ClusterAccess(ClusterConfig cluster, Credentials credentials) {
+        this(cluster, credentials, new Codecs(SchemaIds.awaited(SchemaCatalogue.load())));
+    }
+
+    private ClusterAccess(ClusterConfig cluster, Credentials credentials, Codecs codecs) {
         NodeNames.use(cluster);
         this.cluster = cluster;
         this.missing = () -> MissingVoters.ask(cluster);
         this.port = credentials instanceof Credentials.NameAndPassword ? Ports.USERS : Ports.BROKER;
         this.settings = new ClientSettings(cluster.brokers(cluster.voters(), port), "cli-" + ProcessHandle.current().pid(), credentials);
         this.current = new CurrentBrokers(cluster);
-        this.ids = SchemaIds.awaited(schemas);
-        this.codecs = new Codecs(ids);
+        this.ids = codecs.ids();
+        this.codecs = codecs;
     }
 
     /** As recovery of one node, to have that node drained from its own machine. */

@@ -1,0 +1,183 @@
+package dev.holdfast.gateway;
+
+import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.NodeRules;
+import dev.holdfast.core.guest.ProbeSpec;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.messaging.security.Program;
+import dev.holdfast.messaging.security.Role;
+import dev.holdfast.spec.GuestSpecText;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a program may ask for. It has no second factor, so nothing that it declares may run on a host or read a host's files. */
+final class ProgramRights {
+    /** The keys of a guest's file that a program may set, with all below them. A key of a later release is refused until it is here. */
+    private static final Set<String> HARMLESS_KEYS = Set.of(
+            "name",
+            "memory",
+            "cpus",
+            "volume",
+            "address",
+            "port",
+            "maxDataLoss",
+            "requestedState",
+            "stopGrace",
+            "drill",
+            "after",
+            "afterLimit",
+            "requires",
+            "priority",
+            "stopOnBattery",
+            "machine",
+            "restart",
+            "nodes",
+            "backup",
+            "probe.kind",
+            "probe.interval",
+            "probe.timeout",
+            "probe.failuresBeforeDown",
+            "probe.startWithin",
+            "probe.path",
+            "probe.leastStatus",
+            "probe.mostStatus",
+            "replication.interval",
+            "replication.targets",
+            "replication.maxPause",
+            "replication.keep",
+            "replication.keepTargets",
+            "replication.keepDivergent",
+            "replication.hookTimeout",
+            "replication.onHookFailure",
+            "replication.mode");
+
+    private static final String ASK_A_PERSON = ". Ask an administrator to declare this guest";
+
+    /** A part of a specification that only a person may declare. */
+    private record Privileged(String key, String reason) {}
+
+    private ProgramRights() {}
+
+    /** @param known the guest that the request is about; null if there is none */
+    static void check(Delivery delivery, ProgramRequest asked, @Nullable GuestState known, Instant now)
+            throws InvalidRequest {
+        String name = delivery.account();
+        Program program = delivery.program();
+        OperatorCommand.Request request = asked.request();
+        if (program.isExpiredAt(now)) {
+            throw new InvalidRequest(
+                    asked.id(),
+                    null,
+                    "the account " + name + " expired at " + program.expires()
+                            + ". An administrator can run './holdfast security user renew " + name + "'");
+        }
+        Role needed = Role.neededFor(request);
+        if (program.role().compareTo(needed) < 0) {
+            throw new InvalidRequest(
+                    asked.id(),
+                    "request",
+                    name + " has the role " + program.role() + ", but this needs the role " + needed);
+        }
+        if (!(request instanceof OperatorCommand.GuestRequest)
+                && !program.guests().contains(Program.ALL_GUESTS)) {
+            throw new InvalidRequest(asked.id(), "node", "this moves every guest of the node, and " + scope(delivery));
+        }
+        if (!program.covers(request.target())) {
+            String field = asked.guest() == null ? "guest" : "spec.name";
+            throw new InvalidRequest(asked.id(), field, field + " '" + request.target() + "': " + scope(delivery));
+        }
+        if (asked.guest() != null) {
+            checkDeclaration(delivery, asked.id(), asked.guest().spec(), known == null ? null : known.spec());
+        }
+    }
+
+    private static void checkDeclaration(
+            Delivery delivery, @Nullable String id, GuestSpec spec, @Nullable GuestSpec before) throws InvalidRequest {
+        Optional<Privileged> found = privileged(spec, before);
+        if (found.isPresent()) {
+            String field = "spec." + found.get().key();
+            throw new InvalidRequest(id, field, field + " " + found.get().reason() + ASK_A_PERSON);
+        }
+        // What a person has added may act on the guest's files, and must not be taken away either.
+        Optional<Privileged> present = Optional.ofNullable(before).flatMap(old -> privileged(old, old));
+        if (present.isPresent()) {
+            throw new InvalidRequest(
+                    id,
+                    "spec.name",
+                    spec.name() + " has " + present.get().key() + ", which "
+                            + present.get().reason() + ASK_A_PERSON);
+        }
+        Set<String> kept = before == null ? Set.of() : Set.copyOf(boundGuests(before));
+        for (String other : boundGuests(spec)) {
+            if (!delivery.program().covers(other) && !kept.contains(other)) {
+                throw new InvalidRequest(
+                        id, "spec.nodes", "spec.nodes has a rule that can move " + other + ", and " + scope(delivery));
+            }
+        }
+    }
+
+    private static List<String> boundGuests(GuestSpec spec) {
+        NodeRules rules = spec.nodes();
+        return Stream.of(rules.together(), rules.apart(), rules.preferTogether(), rules.preferApart())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static Optional<Privileged> privileged(GuestSpec spec, @Nullable GuestSpec before) {
+        if (spec.machine() == null) {
+            return Optional.of(
+                    new Privileged("command", "runs on the host, and a program may declare only virtual machines"));
+        }
+        if (spec.probe() instanceof ProbeSpec.Command || spec.probe() instanceof ProbeSpec.Sql) {
+            return Optional.of(
+                    new Privileged("probe.kind", "runs code on the host: a program may use tcp, http, rdp or agent"));
+        }
+        if (!(before == null ? List.<String>of() : hostPaths(before)).containsAll(hostPaths(spec))) {
+            return Optional.of(
+                    new Privileged("machine.disks", "names a path of the host, which a program may keep but not add"));
+        }
+        boolean keepsVolume = before != null && Objects.equals(before.storedAs(), spec.storedAs());
+        return keysOf(GuestSpecText.fields(keepsVolume ? spec.with(GuestSpec::storedAs, null) : spec))
+                .findFirst()
+                .map(key -> new Privileged(key, "acts on the host, and a program may not set it"));
+    }
+
+    /** The keys that are set and are not harmless. */
+    private static Stream<String> keysOf(Map<String, Object> fields) {
+        return fields.entrySet().stream()
+                .filter(field -> !HARMLESS_KEYS.contains(field.getKey()))
+                .flatMap(field -> field.getValue() instanceof Map<?, ?> section
+                                && !field.getKey().equals("environment")
+                        ? section.entrySet().stream()
+                                .filter(inner -> isSet(inner.getValue()))
+                                .map(inner -> field.getKey() + "." + inner.getKey())
+                        : Stream.of(field.getKey()).filter(_ -> isSet(field.getValue())))
+                .filter(key -> !HARMLESS_KEYS.contains(key));
+    }
+
+    private static boolean isSet(Object value) {
+        return !List.of().equals(value) && !Map.of().equals(value);
+    }
+
+    private static List<String> hostPaths(GuestSpec spec) {
+        return Stream.ofNullable(spec.machine())
+                .flatMap(machine -> machine.disks().stream())
+                .map(MachineDisk::file)
+                .filter(file -> !MachineDisk.isInVolume(file))
+                .toList();
+    }
+
+    private static String scope(Delivery delivery) {
+        List<String> guests = delivery.program().guests();
+        return delivery.account() + " may change "
+                + (guests.isEmpty() ? "no guest" : "only the guests " + String.join(", ", guests));
+    }
+}
