@@ -135,14 +135,19 @@ class ApplyIT {
                 .toList()
                 .getLast();
         Command.run(0, folder, List.of("qemu-img", "convert", "-O", "qcow2", image, "images/small.qcow2"));
+        // Declared first without the section, so it is known, has never run, and has no image.
+        Files.writeString(
+                folder.resolve("vm.yaml"), VM.replaceFirst("cloudInit.*\n", "") + "requestedState: stopped\n");
+        apply(ExitCode.OK);
         Files.writeString(folder.resolve("vm.yaml"), VM + "requestedState: stopped\n");
         Files.writeString(folder.resolve("vm-user.yaml"), "packages: [nginx]\n");
         assertThat(apply(ExitCode.USAGE)).contains("vm.yaml: cloudInit.userData", "must begin with #cloud-config");
-        Files.writeString(folder.resolve("vm-user.yaml"), "\uFEFF#cloud-config\r\npackages: [nginx]\r\n");
+        Files.writeString(folder.resolve("vm-user.yaml"), "#cloud-config\npackages: [ngnix]\n");
 
         apply(ExitCode.OK, "--node", "b");
         assertThat(apply(ExitCode.OK)).contains("There is nothing to do");
         assertThat(guest("vm").spec().nodes().allowed()).containsExactly("b");
+        Files.writeString(folder.resolve("vm-user.yaml"), "\uFEFF#cloud-config\r\npackages: [nginx]\r\n");
         Files.writeString(folder.resolve("vm.yaml"), VM + "requestedState: started\n");
         apply(ExitCode.OK);
         awaitAnswering("vm");
@@ -171,6 +176,48 @@ class ApplyIT {
                 .containsPattern("holdfast_guest_disk_written_bytes_total" + labels + "[1-9]")
                 .contains("holdfast_guest_disk_size_bytes{disk=\"system.raw\",guest=\"vm\"} 2.147483648E9");
         cluster.proveSafety();
+    }
+
+    @Test
+    @Order(6)
+    void aCloudImageReplacesNeitherImportedDataNorThatOfARemovedGuest() throws Exception {
+        assumeTrue(cluster.state().orElseThrow().guests().containsKey("vm"), "infra/ci/prepare installs QEMU");
+        Command.run(0, folder, List.of("qemu-img", "create", "-f", "qcow2", "images/small.qcow2", "8M"));
+        cluster.holdfast(
+                ExitCode.OK,
+                "guest",
+                "import",
+                folder.resolve("images/small.qcow2").toString(),
+                "--name",
+                "imported",
+                "--node",
+                "a",
+                "--write",
+                cluster.folder().resolve("imported.yaml").toString());
+        Files.writeString(folder.resolve("imported.yaml"), VM.replace("name: vm", "name: imported"));
+        cluster.holdfast(ExitCode.OK, "guest", "remove", "vm");
+        cluster.await(
+                "vm is forgotten",
+                SOON,
+                () -> !cluster.state().orElseThrow().guests().containsKey("vm"));
+
+        assertThat(apply(ExitCode.USAGE, "--node", "a"))
+                .contains("imported or restored data of imported waits on node a", "the data of a removed guest vm");
+    }
+
+    @Test
+    @Order(7)
+    void aGuestGetsAnAddressThatALaterFileGivesUp() throws IOException {
+        Files.deleteIfExists(folder.resolve("imported.yaml"));
+        Files.deleteIfExists(folder.resolve("vm.yaml"));
+        String taken = guest("g5").spec().address();
+        write("g4", "address: " + taken);
+        assertThat(apply(ExitCode.USAGE)).contains("g4.yaml: address " + taken + ":80 belongs to guest g5");
+
+        write("g5", "address: " + taken.replaceFirst("\\d+$", "200"));
+        apply(ExitCode.OK);
+
+        assertThat(guest("g4").spec().address()).isEqualTo(taken);
     }
 
     private String apply(int expected, String... options) {

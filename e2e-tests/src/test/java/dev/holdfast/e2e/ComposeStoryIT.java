@@ -40,7 +40,10 @@ class ComposeStoryIT {
         if (System.getenv("HOLDFAST_KAFDROP_JAR") != null) {
             assertThat(Compose.run("infra/docker/images", "kafdrop").code()).isZero();
         }
-        List<String> missing = Compose.missing(Compose.images("demo"));
+        // Compose 1.29 lists the images of all profiles.
+        List<String> missing = Compose.missing(Compose.images("demo").stream()
+                .filter(image -> image.matches(".*(kafdrop|registry).*"))
+                .toList());
         assumeTrue(
                 missing.isEmpty(),
                 () -> "these images are missing: " + String.join(", ", missing)
@@ -95,9 +98,10 @@ class ComposeStoryIT {
         try (Browser browser = Browser.start(FOLDER.resolve("browser"))) {
             Tab tab = browser.newTab();
             tab.resize(1280, 900, false);
-            tab.open(HEARTBEATS);
+            // The tests' browser resolves no names.
+            tab.open(HEARTBEATS.replace("localhost", "127.0.0.1"));
             assertThat(tab.seen("body")).contains("dev.holdfast.Heartbeat", "\"sentAtNs\"");
-            tab.open(DECISIONS);
+            tab.open(DECISIONS.replace("localhost", "127.0.0.1"));
             assertThat(tab.seen("body"))
                     .containsPattern("(?s)dev.holdfast.NodeFenced.*a/1\\.\\d+ fenced: no heartbeat")
                     .containsPattern("shop-db: start on [bc]")

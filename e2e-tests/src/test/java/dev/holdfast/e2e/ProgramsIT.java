@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
@@ -128,6 +129,9 @@ class ProgramsIT {
         assertThat(cluster.state().orElseThrow().guests()).containsOnlyKeys("web-1", "payroll");
         assertThat(guest("payroll").isWanted()).isTrue();
 
+        assertThat(ci.ask("{'" + PASSWORD + "':}").path("field").asText())
+                .as("a guess is not confirmed by a mask")
+                .isEqualTo(PASSWORD);
         KcatProgram.add(cluster, "other", "--role operate --guests payroll");
         for (String use : List.of(
                 "-P -t requests.other -l ci.conf",
@@ -158,7 +162,7 @@ class ProgramsIT {
 
     @Test
     @Order(4)
-    void aDeclarationGetsTheDefaultsAndADrainTheRefusalOfTheCommandLine() throws Exception {
+    void aDeclarationGetsTheDefaultsAndADrainTheWarningsOfTheCommandLine() throws Exception {
         String declaration = "{'request':'DeclareGuest','spec':{" + VM + "}}";
         assertThat(result(ci.ask(declaration))).isEqualTo("accepted");
         assertThat(guest("web-vm").spec().machine().uuid()).isNotNull();
@@ -168,11 +172,14 @@ class ProgramsIT {
         String node = guest("payroll").runners().getFirst().node();
         cluster.holdfast(ExitCode.OK, "guest", "set", "payroll", "nodes.allowed=[" + node + "]");
         try (KcatProgram patch = new KcatProgram(cluster, outside, "patch", "--role operate --guests *")) {
-            TestCluster.Said byHand = cluster.holdfast("node", "maintenance", "on", node);
+            String byHand = cluster.holdfast(ExitCode.OK, "node", "maintenance", "on", node);
             cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", node);
             JsonNode answer = patch.ask("{'request':'BeginMaintenance','node':'" + node + "'}");
-            assertThat(result(answer)).isEqualTo(byHand.code() == ExitCode.OK ? "accepted" : "refused");
-            assertThat(answer.toString()).contains("payroll");
+            assertThat(answer.at("/warnings/0").asText()).contains("payroll cannot move now");
+            assertThat(byHand)
+                    .contains(
+                            answer.at("/warnings/0").asText(),
+                            answer.path("answer").asText());
             assertThat(result(patch.ask("{'request':'EndMaintenance','node':'" + node + "'}")))
                     .isEqualTo("accepted");
         }
@@ -227,16 +234,24 @@ class ProgramsIT {
             cluster.holdfast(ExitCode.OK, "guest", "switchover", "web-1", "--to", victim, "--wait");
         }
         awaitAnswering("web-1");
-        cluster.holdfast(ExitCode.OK, "replicate", "now", "web-1");
+        long epoch = guest("web-1").lastWriter().epoch();
+        cluster.await(
+                "the run has a replica",
+                SOON,
+                () -> guest("web-1").replicas().values().stream().anyMatch(copy -> copy.epoch() == epoch));
         Path archive = KcatProgram.add(cluster, "archive", "");
         Path sink = archive.resolve("holdfast-events.txt");
 
-        try (OutsidePrograms.Running _ = startConnect(archive);
+        try (OutsidePrograms.Running connect = startConnect(archive);
                 OutsidePrograms.Running follower = startFollower()) {
             cluster.await(
                     "both clients read",
                     SOON,
-                    () -> !text(sink).isEmpty() && text(follower.written()).contains("Waiting"));
+                    () -> !connect.process().isAlive()
+                            || !text(sink).isEmpty() && text(follower.written()).contains("Waiting"));
+            assertThat(connect.process().isAlive())
+                    .as("Connect runs; see %s", connect.complaints())
+                    .isTrue();
             int burst = 12;
             ci.send(IntStream.range(0, burst)
                     .mapToObj(_ -> "{'request':'RequestStart','guest':'web-1'}")
@@ -272,7 +287,10 @@ class ProgramsIT {
                             .isEqualTo(LongStream.rangeClosed(1, numbers.size())
                                     .boxed()
                                     .toList()));
-            assertThat(text(sink)).contains("dev.holdfast.NodeFenced").doesNotContain(PASSWORD);
+            assertThat(text(sink)).contains("dev.holdfast.NodeFenced");
+            assertThat(text(sink).lines().filter(line -> line.contains(PASSWORD)))
+                    .as("only the program's own guess")
+                    .hasSize(1);
             assertThat(ci.events().stream()
                             .filter(event -> event.path("type").asText().endsWith("CommandAnswered")))
                     .map(event -> event.at("/data/commandId").asText())
@@ -291,7 +309,50 @@ class ProgramsIT {
         assertThat(ended.status())
                 .as(text(ended.written()) + text(ended.complaints()))
                 .isZero();
+        assertThat(result(ci.nextAnswer())).isEqualTo("accepted");
         assertThat(guest("web-1").isWanted()).isFalse();
+    }
+
+    @Test
+    @Order(8)
+    void aProgramRemovesItsVmButNeitherRemovesNorInheritsAPersonsProcess() throws Exception {
+        assertThat(result(ci.ask("{'request':'RemoveGuest','guest':'web-1'}"))).isEqualTo("refused");
+        assertThat(result(ci.ask("{'request':'RemoveGuest','guest':'web-vm'}"))).isEqualTo("accepted");
+        cluster.holdfast(ExitCode.OK, "guest", "remove", "web-1");
+        cluster.await(
+                "both are forgotten",
+                SOON,
+                () -> cluster.state().orElseThrow().guests().size() == 1);
+
+        assertThat(ci.ask("{'request':'DeclareGuest','spec':{" + VM.replace("web-vm", "web-1") + "}}")
+                        .path("answer")
+                        .asText())
+                .contains("a person has declared web-1 with command");
+        assertThat(result(ci.ask("{'request':'DeclareGuest','spec':{" + VM + "}}")))
+                .isEqualTo("accepted");
+    }
+
+    @Test
+    @Order(9)
+    void requestsWaitThroughAStallOfTheLogAndKeepTheirOrder() throws Exception {
+        cluster.healLinks();
+        cluster.bringUp();
+        List<String> requests = IntStream.range(0, 20)
+                .mapToObj(number -> "{'id':'stall-" + number + "','request':'Request"
+                        + (number % 2 == 0 ? "Stop" : "Disable") + "','guest':'web-vm'}")
+                .toList();
+        ci.send(requests.toArray(String[]::new));
+        List<JsonNode> answers = new ArrayList<>(List.of(ci.nextAnswer()));
+
+        cluster.stallAll();
+
+        requests.stream().skip(1).forEach(_ -> answers.add(ci.nextAnswer()));
+        assertThat(answers)
+                .map(answer -> answer.path("requestId").asText() + " " + result(answer))
+                .containsExactlyElementsOf(IntStream.range(0, 20)
+                        .mapToObj(number -> "stall-" + number + " accepted")
+                        .toList());
+        assertThat(guest("web-vm").requested()).isEqualTo(RequestedState.DISABLED);
         cluster.proveSafety();
     }
 
@@ -300,7 +361,12 @@ class ProgramsIT {
         Command.run(
                 0,
                 Path.of("connect"),
-                List.of("mvn", "-B", "-q", "dependency:build-classpath", "-Dmdep.outputFile=" + classPath));
+                List.of(
+                        "mvn",
+                        "-B",
+                        "-q",
+                        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
+                        "-Dmdep.outputFile=" + classPath));
         Files.writeString(
                 folder.resolve("worker.properties"),
                 Files.readString(EXAMPLES.resolve("connect/worker.properties")).replace(":8083", ":0")

@@ -41,7 +41,7 @@ final class AnswerMemory {
             String principal,
             String requestId,
             String fingerprint,
-            boolean accepted,
+            RequestAnswer.Result result,
             String text,
             @Nullable String commandId) {}
 
@@ -71,8 +71,8 @@ final class AnswerMemory {
     }
 
     /** What to say to a request whose id was answered before; empty if it is new. */
-    Optional<RequestAnswer> recall(Delivery delivery, ProgramRequest request) {
-        return Optional.ofNullable(byPrincipal.get(principalOf(delivery)))
+    Optional<RequestAnswer> recall(RequestRecord received, ProgramRequest request) {
+        return Optional.ofNullable(byPrincipal.get(principalOf(received)))
                 .map(entries -> entries.get(request.id()))
                 .map(entry -> entry.fingerprint().equals(request.fingerprint())
                         ? repeated(entry)
@@ -81,23 +81,23 @@ final class AnswerMemory {
     }
 
     private static RequestAnswer repeated(Entry entry) {
-        RequestAnswer.Result result = entry.accepted() ? RequestAnswer.Result.ACCEPTED : RequestAnswer.Result.REFUSED;
-        return new RequestAnswer(entry.requestId(), result, entry.text(), null, List.of(), entry.commandId(), true);
+        return new RequestAnswer(
+                entry.requestId(), entry.result(), entry.text(), null, List.of(), entry.commandId(), true);
     }
 
     /**
      * Notes an answer, and returns the record that stores it. A request that the gateway refused has done nothing, so its id stays
      * free for a corrected one.
      */
-    Optional<ProducerRecord<byte[], byte[]>> remember(Delivery delivery, ProgramRequest request, RequestAnswer answer) {
-        boolean accepted = answer.result() == RequestAnswer.Result.ACCEPTED;
-        boolean isFinal = accepted || answer.result() == RequestAnswer.Result.REFUSED && answer.commandId() != null;
-        if (request.id() == null || !isFinal || answer.isRepeated()) {
+    Optional<ProducerRecord<byte[], byte[]>> remember(
+            RequestRecord received, ProgramRequest request, RequestAnswer answer) {
+        boolean didNothing = answer.result() == RequestAnswer.Result.REFUSED && answer.commandId() == null;
+        if (request.id() == null || didNothing || answer.isRepeated()) {
             return Optional.empty();
         }
         String text = StoredText.of(answer.text(), LONGEST_TEXT);
         Entry entry = new Entry(
-                principalOf(delivery), request.id(), request.fingerprint(), accepted, text, answer.commandId());
+                principalOf(received), request.id(), request.fingerprint(), answer.result(), text, answer.commandId());
         put(entry);
         try {
             return Optional.of(new ProducerRecord<>(GatewayTopics.ANSWERS, 0, null, JSON.writeValueAsBytes(entry)));
@@ -115,7 +115,7 @@ final class AnswerMemory {
         }
     }
 
-    private static String principalOf(Delivery delivery) {
-        return delivery.program().principal(delivery.account());
+    private static String principalOf(RequestRecord received) {
+        return received.program().principal(received.account());
     }
 }

@@ -28,8 +28,11 @@ final class FeedCopier implements GatewayService.Session {
     /** The decisions of a failover follow each other closely, and a transaction for each would compete with it for the disks. */
     private static final Duration BETWEEN_COMMITS = Duration.ofMillis(250);
 
-    /** The feed of an upgraded cluster begins so many offsets before the end, and not years ago. */
-    private static final long FIRST_BACKLOG = 10_000;
+    /**
+     * A new feed begins at the first decision only up to this offset, and otherwise with the next one. From a place in between, it
+     * would not know the passwords of guests that are gone.
+     */
+    private static final long LONGEST_FIRST_BACKLOG = 10_000;
 
     private final GatewaySettings settings;
     private final TransactionalClients clients;
@@ -77,7 +80,10 @@ final class FeedCopier implements GatewayService.Session {
             clients.consumer().seek(EVENTS, committed.offset());
         } else {
             clients.consumer().seekToEnd(List.of(EVENTS));
-            clients.consumer().seek(EVENTS, Math.max(0, clients.consumer().position(EVENTS) - FIRST_BACKLOG));
+            long end = clients.consumer().position(EVENTS);
+            long first = end <= LONGEST_FIRST_BACKLOG ? 0 : end;
+            clients.commit(List.of(), Map.of(EVENTS, new OffsetAndMetadata(first)));
+            clients.consumer().seek(EVENTS, first);
         }
     }
 

@@ -51,9 +51,9 @@ record FeedEvents(String cluster) {
         return record(id, CloudEvent.typeOf(decision.event()), decided.entity(), decided.at(), data);
     }
 
-    ProducerRecord<byte[], byte[]> of(Delivery delivery, RequestAnswer answer, Secrets secrets, Instant now) {
-        Fields data = Fields.of("account", delivery.account())
-                .and("offset", delivery.offset())
+    ProducerRecord<byte[], byte[]> of(RequestRecord received, RequestAnswer answer, Secrets secrets, Instant now) {
+        Fields data = Fields.of("account", received.account())
+                .and("offset", received.offset())
                 .and("requestId", answer.requestId() == null ? null : text(answer.requestId(), Secrets.NONE))
                 .and("result", answer.result())
                 .and("answer", text(answer.text(), secrets))
@@ -65,7 +65,7 @@ record FeedEvents(String cluster) {
                                 .toList())
                 .and("commandId", answer.commandId())
                 .and("repeated", answer.isRepeated());
-        return record(delivery.place(), ANSWER_TYPE, delivery.account(), now, data);
+        return record(received.place(), ANSWER_TYPE, received.account(), now, data);
     }
 
     private ProducerRecord<byte[], byte[]> record(String id, String type, String subject, Instant time, Fields data) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,10 @@ final class ProgramRights {
             "replication.onHookFailure",
             "replication.mode");
 
-    private static final String ASK_A_PERSON = ". Ask an administrator to declare this guest";
+    /** Any, loopback and link-local. */
+    private static final Pattern LOCAL_ADDRESS = Pattern.compile("(0|127|169\\.254)\\.");
+
+    private static final String ASK_A_PERSON = ". Ask an administrator to do this";
 
     /** A part of a specification that only a person may declare. */
     private record Privileged(String key, String reason) {}
@@ -67,10 +71,10 @@ final class ProgramRights {
     private ProgramRights() {}
 
     /** @param known the guest that the request is about; null if there is none */
-    static void check(Delivery delivery, ProgramRequest asked, @Nullable GuestState known, Instant now)
+    static void check(RequestRecord received, ProgramRequest asked, @Nullable GuestState known, Instant now)
             throws InvalidRequest {
-        String name = delivery.account();
-        Program program = delivery.program();
+        String name = received.account();
+        Program program = received.program();
         OperatorCommand.Request request = asked.request();
         if (program.isExpiredAt(now)) {
             throw new InvalidRequest(
@@ -88,38 +92,50 @@ final class ProgramRights {
         }
         if (!(request instanceof OperatorCommand.GuestRequest)
                 && !program.guests().contains(Program.ALL_GUESTS)) {
-            throw new InvalidRequest(asked.id(), "node", "this moves every guest of the node, and " + scope(delivery));
+            throw new InvalidRequest(asked.id(), "node", "this moves every guest of the node, and " + scope(received));
         }
         if (!program.covers(request.target())) {
             String field = asked.guest() == null ? "guest" : "spec.name";
-            throw new InvalidRequest(asked.id(), field, field + " '" + request.target() + "': " + scope(delivery));
+            throw new InvalidRequest(asked.id(), field, field + " '" + request.target() + "': " + scope(received));
         }
         if (asked.guest() != null) {
-            checkDeclaration(delivery, asked.id(), asked.guest().spec(), known == null ? null : known.spec());
+            checkDeclaration(received, asked.id(), asked.guest().spec(), known == null ? null : known.spec());
+        } else if (request instanceof OperatorCommand.RemoveGuest && known != null) {
+            checkChangeOf(known.spec(), asked.id(), "guest");
+        }
+    }
+
+    /**
+     * What a person has added to a guest may act on its files, and must not be taken away either. That holds for the data of a removed
+     * guest too: a guest that was no VM may have left links to files of the host.
+     */
+    static void checkChangeOf(GuestSpec existing, @Nullable String id, String field) throws InvalidRequest {
+        Optional<Privileged> found = privileged(existing, existing);
+        if (found.isPresent()) {
+            throw new InvalidRequest(
+                    id,
+                    field,
+                    "a person has declared " + existing.name() + " with "
+                            + found.get().key() + ", which " + found.get().reason() + ASK_A_PERSON);
         }
     }
 
     private static void checkDeclaration(
-            Delivery delivery, @Nullable String id, GuestSpec spec, @Nullable GuestSpec before) throws InvalidRequest {
+            RequestRecord received, @Nullable String id, GuestSpec spec, @Nullable GuestSpec before)
+            throws InvalidRequest {
         Optional<Privileged> found = privileged(spec, before);
         if (found.isPresent()) {
             String field = "spec." + found.get().key();
             throw new InvalidRequest(id, field, field + " " + found.get().reason() + ASK_A_PERSON);
         }
-        // What a person has added may act on the guest's files, and must not be taken away either.
-        Optional<Privileged> present = Optional.ofNullable(before).flatMap(old -> privileged(old, old));
-        if (present.isPresent()) {
-            throw new InvalidRequest(
-                    id,
-                    "spec.name",
-                    spec.name() + " has " + present.get().key() + ", which "
-                            + present.get().reason() + ASK_A_PERSON);
+        if (before != null) {
+            checkChangeOf(before, id, "spec.name");
         }
         Set<String> kept = before == null ? Set.of() : Set.copyOf(boundGuests(before));
         for (String other : boundGuests(spec)) {
-            if (!delivery.program().covers(other) && !kept.contains(other)) {
+            if (!received.program().covers(other) && !kept.contains(other)) {
                 throw new InvalidRequest(
-                        id, "spec.nodes", "spec.nodes has a rule that can move " + other + ", and " + scope(delivery));
+                        id, "spec.nodes", "spec.nodes has a rule that can move " + other + ", and " + scope(received));
             }
         }
     }
@@ -143,6 +159,16 @@ final class ProgramRights {
         if (!(before == null ? List.<String>of() : hostPaths(before)).containsAll(hostPaths(spec))) {
             return Optional.of(
                     new Privileged("machine.disks", "names a path of the host, which a program may keep but not add"));
+        }
+        if (!(before == null ? List.<String>of() : hostPorts(before)).containsAll(hostPorts(spec))) {
+            return Optional.of(new Privileged(
+                    "machine.network", "forwards a port of the host, which a program may keep but not add"));
+        }
+        boolean isNewAddress =
+                spec.address() != null && (before == null || !spec.address().equals(before.address()));
+        if (isNewAddress && LOCAL_ADDRESS.matcher(spec.address()).lookingAt()) {
+            return Optional.of(
+                    new Privileged("address", "is local to the host, so the probe would ask the host's own services"));
         }
         boolean keepsVolume = before != null && Objects.equals(before.storedAs(), spec.storedAs());
         return keysOf(GuestSpecText.fields(keepsVolume ? spec.with(GuestSpec::storedAs, null) : spec))
@@ -175,9 +201,18 @@ final class ProgramRights {
                 .toList();
     }
 
-    private static String scope(Delivery delivery) {
-        List<String> guests = delivery.program().guests();
-        return delivery.account() + " may change "
+    /** QEMU listens on each, and another guest or the node may need it after a failover. */
+    private static List<String> hostPorts(GuestSpec spec) {
+        return Stream.ofNullable(spec.machine())
+                .flatMap(machine -> machine.network().stream())
+                .flatMap(card -> card.forward().keySet().stream())
+                .map(port -> spec.address() + ":" + port)
+                .toList();
+    }
+
+    private static String scope(RequestRecord received) {
+        List<String> guests = received.program().guests();
+        return received.account() + " may change "
                 + (guests.isEmpty() ? "no guest" : "only the guests " + String.join(", ", guests));
     }
 }

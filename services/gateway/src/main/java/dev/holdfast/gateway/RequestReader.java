@@ -34,6 +34,9 @@ final class RequestReader implements GatewayService.Session {
     /** Each answer is a transaction, and a flood of requests must leave the disks to the heartbeats. */
     private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(100);
 
+    /** Of a request that gets no answer although the log works. */
+    private static final int MOST_TRIES = 3;
+
     private final GatewaySettings settings;
     private final Map<String, Program> programs;
     private final TransactionalClients clients;
@@ -41,7 +44,7 @@ final class RequestReader implements GatewayService.Session {
     private final AnswerMemory memory = new AnswerMemory();
 
     /** What was read and is not answered yet. A topic is paused while it has any, so this stays small. */
-    private final Map<String, Deque<Delivery>> waiting = new TreeMap<>();
+    private final Map<String, Deque<RequestRecord>> waiting = new TreeMap<>();
 
     private Secrets secrets = Secrets.NONE;
 
@@ -64,8 +67,8 @@ final class RequestReader implements GatewayService.Session {
             resume();
         }
         read();
-        for (Deque<Delivery> deliveries : waiting.values()) {
-            if (deliveries.isEmpty()) {
+        for (Deque<RequestRecord> queue : waiting.values()) {
+            if (queue.isEmpty()) {
                 continue;
             }
             Optional<ClusterState> state = settings.state().get();
@@ -73,7 +76,7 @@ final class RequestReader implements GatewayService.Session {
             if (state.isEmpty() || areAccountsChanged()) {
                 return false;
             }
-            answer(deliveries.remove(), state.get());
+            answer(queue.remove(), state.get());
             Thread.sleep(BETWEEN_REQUESTS);
         }
         return !areAccountsChanged();
@@ -111,28 +114,32 @@ final class RequestReader implements GatewayService.Session {
         ConsumerRecords<byte[], byte[]> records = clients.consumer().poll(busy.isEmpty() ? POLL : Duration.ZERO);
         programs.forEach((name, program) -> records.records(partitionOf(name))
                 .forEach(record -> Objects.requireNonNull(waiting.get(name))
-                        .add(new Delivery(name, program, record.offset(), record.value()))));
+                        .add(new RequestRecord(name, program, record.offset(), record.value()))));
     }
 
-    private void answer(Delivery delivery, ClusterState state) throws InterruptedException {
+    private void answer(RequestRecord received, ClusterState state) throws InterruptedException {
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+        secrets = secrets.with(List.of(), state);
+        Secrets masks = secrets;
         RequestAnswer answer;
         try {
-            ProgramRequest request = RequestParser.parse(delivery.value());
-            answer = memory.recall(delivery, request).orElse(null);
+            ProgramRequest request = RequestParser.parse(received.value());
+            answer = memory.recall(received, request).orElse(null);
             if (answer == null) {
                 ProgramRights.check(
-                        delivery, request, state.guests().get(request.request().target()), Instant.now());
-                answer = new RequestRunner(settings).run(delivery, request);
-                memory.remember(delivery, request, answer).ifPresent(records::add);
+                        received, request, state.guests().get(request.request().target()), Instant.now());
+                answer = run(received, request);
+                memory.remember(received, request, answer).ifPresent(records::add);
             }
         } catch (InvalidRequest invalid) {
+            // It quotes only the request, and a mask would tell the program that it has guessed a password.
+            masks = Secrets.NONE;
             answer = invalid.answer();
         } catch (KafkaException logAway) {
             throw logAway;
         } catch (RuntimeException unexpected) {
             // It would fail again at each try, and no later request of this program would be read.
-            LOG.error("The request {} failed", delivery.place(), unexpected);
+            LOG.error("The request {} failed", received.place(), unexpected);
             answer = new RequestAnswer(
                     null,
                     RequestAnswer.Result.UNKNOWN,
@@ -147,11 +154,25 @@ final class RequestReader implements GatewayService.Session {
             // The use case has given up because this node stops. The next gateway gives the real answer.
             throw new InterruptedException();
         }
-        secrets = secrets.with(List.of(), state);
-        records.add(events.of(delivery, answer, secrets, Instant.now()));
-        OffsetAndMetadata next =
-                new OffsetAndMetadata(delivery.offset() + 1, delivery.program().id());
-        clients.commit(records, Map.of(partitionOf(delivery.account()), next));
+        records.add(events.of(received, answer, masks, Instant.now()));
+        clients.commit(records, position(received, received.offset() + 1));
+    }
+
+    /** While the log is away, a request waits: the commit fails, and the next session reads the request again. */
+    private RequestAnswer run(RequestRecord received, ProgramRequest request) throws InvalidRequest {
+        RequestRunner runner = new RequestRunner(settings);
+        RequestAnswer answer = runner.run(received, request);
+        for (int tried = 1; tried < MOST_TRIES && answer.result() == RequestAnswer.Result.UNKNOWN; tried++) {
+            clients.commit(List.of(), position(received, received.offset()));
+            answer = runner.run(received, request);
+        }
+        return answer;
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> position(RequestRecord received, long offset) {
+        return Map.of(
+                partitionOf(received.account()),
+                new OffsetAndMetadata(offset, received.program().id()));
     }
 
     private static TopicPartition partitionOf(String program) {

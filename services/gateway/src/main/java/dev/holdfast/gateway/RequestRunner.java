@@ -2,9 +2,10 @@ package dev.holdfast.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.GuestDeclaration;
+import dev.holdfast.operations.guest.LeftData;
 import dev.holdfast.operations.request.CostEstimate;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.operations.request.RequestRefused;
@@ -13,6 +14,7 @@ import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
+import dev.holdfast.view.read.StateReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -29,24 +31,24 @@ record RequestRunner(GatewaySettings settings) {
     private static final int MOST_WARNINGS = 20;
 
     /** The same request always gets the same command, and the decision maker answers a command once. */
-    static String commandId(Delivery delivery, ProgramRequest request) {
-        String principal = delivery.program().principal(delivery.account());
+    static String commandId(RequestRecord received, ProgramRequest request) {
+        String principal = received.program().principal(received.account());
         return uuidOf(
-                request.id() == null ? delivery.place() : principal + " " + request.id() + " " + request.fingerprint());
+                request.id() == null ? received.place() : principal + " " + request.id() + " " + request.fingerprint());
     }
 
     private static String uuidOf(String name) {
         return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
     }
 
-    RequestAnswer run(Delivery delivery, ProgramRequest request) {
-        String commandId = commandId(delivery, request);
+    RequestAnswer run(RequestRecord received, ProgramRequest request) throws InvalidRequest {
+        String commandId = commandId(received, request);
         List<String> warnings = new ArrayList<>();
         try (ClusterAccess access = connect()) {
             Iterator<String> ids =
                     Stream.iterate(commandId, RequestRunner::uuidOf).iterator();
             Operator operator = new Operator(
-                    access, delivery.account() + " (proven; a program)", request.why(), TIMEOUT, ids::next);
+                    access, received.account() + " (proven; a program)", request.why(), TIMEOUT, ids::next);
             OperationContext context = new OperationContext(operator, this::connect, settings.data(), warnings::add);
             Optional<Operator.Answer> answer =
                     isAnswered(commandId) ? Optional.of(earlierAnswer(operator, commandId)) : ask(context, request);
@@ -86,8 +88,9 @@ record RequestRunner(GatewaySettings settings) {
     }
 
     /** Empty if a guest is already as it is declared. */
-    private static Optional<Operator.Answer> ask(OperationContext context, ProgramRequest asked) {
+    private static Optional<Operator.Answer> ask(OperationContext context, ProgramRequest asked) throws InvalidRequest {
         if (asked.guest() != null) {
+            checkLeftData(context, asked);
             Optional<GuestDeclaration.Result> result = new GuestDeclaration(context).match(asked.guest());
             result.map(GuestDeclaration.Result::atNextStart)
                     .filter(keys -> !keys.isEmpty())
@@ -95,10 +98,20 @@ record RequestRunner(GatewaySettings settings) {
             return result.map(GuestDeclaration.Result::answer);
         }
         checkCost(context, asked);
-        return Optional.of(
-                asked.request() instanceof OperatorCommand.RemoveGuest remove
-                        ? context.operator().remove(remove.guest(), remove.leaveRunning())
-                        : context.operator().ask(asked.request()));
+        // A removal gets no tombstone on guest.specs: one from a gateway that was paused would remove a later guest of
+        // that name.
+        return Optional.of(context.operator().ask(asked.request()));
+    }
+
+    private static void checkLeftData(OperationContext context, ProgramRequest asked) throws InvalidRequest {
+        String guest = asked.request().target();
+        ClusterState state = new StateReader(context.access()).state();
+        if (!state.guests().containsKey(guest)) {
+            Optional<LeftData.Left> left = LeftData.of(guest, state, context.access(), context::journal);
+            if (left.isPresent()) {
+                ProgramRights.checkChangeOf(left.get().spec(), asked.id(), "spec.name");
+            }
+        }
     }
 
     private static void checkCost(OperationContext context, ProgramRequest asked) {

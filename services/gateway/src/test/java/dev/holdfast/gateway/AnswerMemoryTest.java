@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AnswerMemoryTest {
-    private static final Delivery FIRST = from("ci", Role.OPERATE, "*", 1);
-    private static final Delivery AGAIN = from("ci", Role.OPERATE, "*", 9);
+    private static final RequestRecord FIRST = from("ci", Role.OPERATE, "*", 1);
+    private static final RequestRecord AGAIN = from("ci", Role.OPERATE, "*", 9);
     private static final String STOP = "{'id':'r1','request':'RequestStop','guest':'db'}";
     private static final RequestAnswer ACCEPTED =
             RequestAnswer.of("r1", new Operator.Answer("c1", "db", true, "db stops"), List.of());
@@ -33,19 +33,20 @@ class AnswerMemoryTest {
     }
 
     @Test
-    void anIdStaysFreeUnlessTheClusterHasAnswered() throws InvalidRequest {
+    void anIdStaysFreeOnlyIfNothingCanHaveBeenDone() throws InvalidRequest {
         memory.remember(FIRST, parse(STOP), RequestAnswer.refused("r1", null, "it would end a guest"));
+        assertThat(memory.recall(AGAIN, parse(STOP))).isEmpty();
+
         memory.remember(
                 FIRST,
                 parse(STOP),
                 new RequestAnswer("r1", RequestAnswer.Result.UNKNOWN, "", null, List.of(), "c1", false));
-
-        assertThat(memory.recall(AGAIN, parse(STOP))).isEmpty();
+        assertThat(memory.recall(AGAIN, parse(STOP)).map(RequestAnswer::result)).contains(RequestAnswer.Result.UNKNOWN);
     }
 
     @Test
     void aBusyProgramPushesOutOnlyItsOwnAnswers() throws InvalidRequest {
-        Delivery busy = from("busy", Role.OPERATE, "*", 1);
+        RequestRecord busy = from("busy", Role.OPERATE, "*", 1);
         memory.remember(FIRST, parse(STOP), ACCEPTED);
         for (int count = 1; count <= AnswerMemory.MOST + 1; count++) {
             memory.remember(busy, parse(STOP.replace("r1", "r" + count)), ACCEPTED);

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProgramRightsTest {
-    private static final Delivery OPERATOR = from("ci", Role.OPERATE, "web-*", 0);
-    private static final Delivery ADMINISTRATOR = from("ci", Role.ADMINISTRATE, "web-*", 0);
+    private static final RequestRecord OPERATOR = from("ci", Role.OPERATE, "web-*", 0);
+    private static final RequestRecord ADMINISTRATOR = from("ci", Role.ADMINISTRATE, "web-*", 0);
     private static final String WITH_HOOK = VM + ",'replication':{'freeze':['/bin/sh','${volume}/freeze']}";
+    private static final String FORWARDED = VM.replace("}]", "}],'network':[{'forward':{'80':80}}]");
     private static final String WITH_DISC = VM.replace("}]", "},{'file':'/srv/a.iso','kind':'cdrom'}]");
 
     @Test
@@ -51,7 +52,7 @@ class ProgramRightsTest {
     void nothingThatActsOnAHostMayBeDeclared() throws InvalidRequest {
         ProgramRights.check(
                 ADMINISTRATOR, declare(VM + ",'replication':{'mode':'synchronous'},'after':['db']"), null, NOW);
-        String forwarded = VM.replace("}]", "}],'network':[{'forward':{'80':80}}]");
+
         Map<String, String> keyBySpec = Map.ofEntries(
                 Map.entry("'name':'web-1','port':80,'probe':{'kind':'tcp'},'command':['/bin/sh']", "command"),
                 Map.entry(WITH_HOOK, "replication.freeze"),
@@ -60,7 +61,8 @@ class ProgramRightsTest {
                 Map.entry(VM + ",'environment':{'LD_PRELOAD':'a.raw'}", "environment"),
                 Map.entry(VM + ",'user':'root'", "user"),
                 Map.entry(VM + ",'storedAs':'payroll'", "storedAs"),
-                Map.entry(forwarded + ",'address':'10.0.0.1/24','interface':'eth0'", "interface"),
+                Map.entry(FORWARDED, "machine.network"),
+                Map.entry(VM + ",'address':'127.0.0.1'", "address"),
                 Map.entry(WITH_DISC, "machine.disks"),
                 Map.entry(VM + ",'nodes':{'apart':['payroll']}", "nodes"));
 
@@ -72,12 +74,26 @@ class ProgramRightsTest {
     }
 
     @Test
-    void aGuestWithAPersonsHookStaysThePersonsAndADiscMayStay() throws InvalidRequest {
+    void aPersonsDiscAndPortsMayStayAsTheyAre() throws InvalidRequest {
+        GuestState forwarded = GuestState.declared(spec(FORWARDED));
         ProgramRights.check(ADMINISTRATOR, declare(WITH_DISC), GuestState.declared(spec(WITH_DISC)), NOW);
+        ProgramRights.check(ADMINISTRATOR, declare(FORWARDED + ",'priority':1"), forwarded, NOW);
 
-        assertThat(refusal(ADMINISTRATOR, declare(VM), GuestState.declared(spec(WITH_HOOK)))
-                        .text())
-                .contains("has replication.freeze");
+        assertThat(refusal(ADMINISTRATOR, declare(FORWARDED + ",'address':'10.0.0.1'"), forwarded)
+                        .field())
+                .isEqualTo("spec.machine.network");
+    }
+
+    @Test
+    void aGuestWithAPersonsHookOrInterfaceIsNeitherChangedNorRemoved() throws InvalidRequest {
+        ProgramRequest remove = parse("{'request':'RemoveGuest','guest':'web-1'}");
+        GuestState withHook = GuestState.declared(spec(WITH_HOOK));
+        GuestState withInterface = GuestState.declared(spec(FORWARDED + ",'address':'10.0.0.1/24','interface':'eth0'"));
+        ProgramRights.check(ADMINISTRATOR, remove, GuestState.declared(spec(VM)), NOW);
+
+        assertThat(refusal(ADMINISTRATOR, declare(VM), withHook).text()).contains("with replication.freeze");
+        assertThat(refusal(ADMINISTRATOR, remove, withHook).text()).contains("with replication.freeze");
+        assertThat(refusal(ADMINISTRATOR, declare(VM), withInterface).text()).contains("with interface");
     }
 
     /** The sections that a program may set as a whole. A new key in one of them must be judged before this list is changed. */
@@ -90,7 +106,7 @@ class ProgramRightsTest {
                 .hasSize(53);
     }
 
-    private static RequestAnswer refusal(Delivery delivery, ProgramRequest request, @Nullable GuestState known) {
-        return refusalOf(() -> ProgramRights.check(delivery, request, known, NOW));
+    private static RequestAnswer refusal(RequestRecord received, ProgramRequest request, @Nullable GuestState known) {
+        return refusalOf(() -> ProgramRights.check(received, request, known, NOW));
     }
 }

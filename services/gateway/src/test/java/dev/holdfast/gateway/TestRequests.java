@@ -29,8 +29,8 @@ final class TestRequests {
         return Objects.requireNonNull(declare(fields).guest()).spec();
     }
 
-    static Delivery from(String account, Role role, String guests, long offset) {
-        return new Delivery(
+    static RequestRecord from(String account, Role role, String guests, long offset) {
+        return new RequestRecord(
                 account,
                 new Program(
                         "0a1b2c3d", role, List.of(guests), NOW.plusSeconds(60).toString()),

@@ -69,9 +69,8 @@ final class ProgramOptions {
                 Program %s has the role %s%s, until %s.
                 Next: move the folder %s to its computer. In that folder:
                   kcat -F %1$s.conf -C -t %s""".formatted(name, program.role(), guests, program.expires(), folder, GatewayTopics.FEED);
-        String request = """
-
-                  echo '{"request":"RequestStop","guest":"GUEST"}' | kcat -F %s.conf -P -t %s""".formatted(name, topic);
+        String request = "%n  echo '{\"request\":\"RequestStop\",\"guest\":\"GUEST\"}' | kcat -F %s.conf -P -t %s"
+                .formatted(name, topic);
         screen.result(
                 program.role() == Role.LOOK ? text : text + request,
                 Fields.of("user", name)

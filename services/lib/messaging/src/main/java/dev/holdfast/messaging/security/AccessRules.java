@@ -65,8 +65,8 @@ public final class AccessRules {
         return List.of(
                 rule(principal, "topic " + GatewayTopics.FEED, AclOperation.READ),
                 rule(principal, "topic " + GatewayTopics.requestsOf(name), AclOperation.WRITE),
-                rule(principal, "group " + name + ".*", AclOperation.READ),
-                rule(principal, "group connect-" + name + ".*", AclOperation.READ));
+                rule(principal, "group " + Program.PRINCIPAL_PREFIX + name, AclOperation.READ),
+                rule(principal, "group connect-" + name, AclOperation.READ));
     }
 
     private static AclBinding rule(String principal, String resource, AclOperation operation) {

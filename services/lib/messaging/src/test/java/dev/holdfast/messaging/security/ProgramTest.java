@@ -41,7 +41,7 @@ class ProgramTest {
                 .containsExactly(
                         "READ LITERAL cluster.feed",
                         "WRITE LITERAL requests.ci",
-                        "READ PREFIXED ci.",
-                        "READ PREFIXED connect-ci.");
+                        "READ LITERAL program.ci",
+                        "READ LITERAL connect-ci");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.operations.apply;
 
+import dev.holdfast.core.decide.placement.Affinity;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.guest.RequestedState;
@@ -8,6 +9,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.FirstStart;
 import dev.holdfast.operations.guest.GuestDeclaration;
+import dev.holdfast.operations.guest.LeftData;
 import dev.holdfast.operations.guest.NextStart;
 import dev.holdfast.operations.imports.CloudImageSource;
 import dev.holdfast.operations.imports.TargetNode;
@@ -107,48 +109,72 @@ public final class ApplyPlanner {
         return new ApplyPlan.Step(file, ApplyPlan.Action.CHANGE, changes, NextStart.keys(known, spec), null);
     }
 
-    /** Until its first start, only the node with its image may run it. */
+    /** Whether it has never run. After a first start that failed, only the node with its image may still run it. */
     static boolean awaitsImage(GuestState guest) {
-        return (guest.lastWriter() == null || !guest.lastWriter().confirmed())
-                && guest.spec().nodes().allowed().size() == 1;
+        return guest.lastWriter() == null
+                || !guest.lastWriter().confirmed()
+                        && guest.spec().nodes().allowed().size() == 1;
     }
 
     private ApplyPlan.Step firstStart(
             GuestFile file, CloudImageSource image, GuestSpec spec, @Nullable GuestState known) {
-        if (known != null
+        List<String> boundTo = known == null ? List.of() : known.spec().nodes().allowed();
+        boolean isAsWanted = boundTo.size() == 1
                 && spec.requestedState() != RequestedState.STARTED
-                && GuestDeclaration.isInForce(
-                        FirstStart.tiedTo(known.spec().nodes().allowed().getFirst(), spec), known)) {
-            return new ApplyPlan.Step(file, ApplyPlan.Action.NONE, List.of(), List.of(), null);
+                && GuestDeclaration.isInForce(FirstStart.tiedTo(boundTo.getFirst(), spec), known);
+        ApplyPlan.Step none = new ApplyPlan.Step(file, ApplyPlan.Action.NONE, List.of(), List.of(), null);
+        if (isAsWanted && here(boundTo.getFirst()).isEmpty()) {
+            return none;
         }
-        TargetNode target = known == null
-                ? imageNode(spec)
-                : TargetNode.find(context.data(), known.spec().nodes().allowed().getFirst());
+        TargetNode target = boundTo.size() == 1 ? TargetNode.find(context.data(), boundTo.getFirst()) : imageNode(spec);
+        if (known == null) {
+            requireNoEarlierData(spec, target);
+        }
+        boolean copies = !CloudImageSource.hasVolume(target, spec.name()) && image.isNeededOn(target, spec);
+        if (isAsWanted && !copies) {
+            return none;
+        }
         if (!state.node(target.name()).isLive()) {
             throw Failure.failed("cloudInit needs node " + target.name()
                     + ", which is not running. Start it, or choose another with --node");
         }
-        if (known == null) {
-            image.check(spec, target);
+        declare(FirstStart.tiedTo(target.name(), spec));
+        if (spec.requestedState() == RequestedState.STARTED) {
+            declare(spec);
         }
-        declare(spec);
-        String what = known == null
+        String what = copies
                 ? "its first disk is copied from " + image.image() + " to"
                 : "it still waits for its first start on";
-        return new ApplyPlan.Step(
-                file,
-                known == null ? ApplyPlan.Action.ADD : ApplyPlan.Action.CHANGE,
-                List.of(what + " node " + target.name()),
-                List.of(),
-                target);
+        ApplyPlan.Action action = known == null ? ApplyPlan.Action.ADD : ApplyPlan.Action.CHANGE;
+        return new ApplyPlan.Step(file, action, List.of(what + " node " + target.name()), List.of(), target);
     }
 
+    /** The replicas of the new guest would replace those of the removed one. */
+    private void requireNoEarlierData(GuestSpec spec, TargetNode target) {
+        FirstStart.requireFound(state, spec.name(), spec.storageName());
+        if (CloudImageSource.hasVolume(target, spec.name())
+                || LeftData.of(spec.name(), before, context.access(), context::journal)
+                        .isPresent()) {
+            throw Failure.badInput("cloudInit: the nodes still have the data of a removed guest " + spec.name()
+                    + ". To go on with that data, remove the section. To delete it, run './holdfast guest remove "
+                    + spec.name()
+                    + " --delete-data'");
+        }
+    }
+
+    /** One where its first start moves no other guest. */
     private TargetNode imageNode(GuestSpec spec) {
+        GuestState guest = GuestState.declared(spec);
+        ClusterState withGuest = state.withGuest(guest);
         List<String> allowed = Stream.concat(
                         spec.nodes().preferred().stream(), state.settings().nodesForGuests().stream())
-                .filter(spec::allows)
+                .filter(name -> spec.allows(name) && Affinity.broken(withGuest, guest, name) == null)
                 .distinct()
                 .toList();
+        if (allowed.isEmpty()) {
+            throw Failure.badInput(
+                    "nodes: its rules leave no node for its first start. Change them, or move the guests that they name");
+        }
         return (node == null
                         ? allowed.stream().flatMap(name -> here(name).stream())
                         : Stream.of(TargetNode.find(context.data(), node)))

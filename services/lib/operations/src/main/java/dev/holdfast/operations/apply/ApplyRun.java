@@ -6,11 +6,12 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.guest.FirstStart;
 import dev.holdfast.operations.guest.GuestDeclaration;
+import dev.holdfast.operations.guest.WantedGuest;
 import dev.holdfast.operations.imports.CloudImageSource;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.StateReader;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out the steps of a plan. Each one looks at the cluster again, so it keeps what somebody has done since the plan was made. */
 public record ApplyRun(OperationContext context) {
@@ -22,34 +23,44 @@ public record ApplyRun(OperationContext context) {
     public String carryOut(ApplyPlan.Step step) {
         GuestFile file = step.file();
         if (step.imageNode() != null && file.image() != null) {
-            Optional<String> waits = firstStart(file, file.image(), step.imageNode());
-            if (waits.isPresent()) {
-                return waits.get();
-            }
+            return firstStart(step, file.image(), step.imageNode());
         }
+        present(step);
         return new GuestDeclaration(context)
                 .match(file.wanted())
                 .map(result -> result.answer().orFailed().text())
                 .orElse(file.guest() + " matches its file");
     }
 
-    /** Empty once it has run. Otherwise its file says not to start it, and it stays bound to that node. */
-    private Optional<String> firstStart(GuestFile file, CloudImageSource image, TargetNode node) {
-        GuestState known = new StateReader(context.access()).state().guests().get(file.guest());
-        if (known != null && !ApplyPlanner.awaitsImage(known)) {
-            return Optional.empty();
+    /** The guest as it is now; null if the step adds it. */
+    private @Nullable GuestState present(ApplyPlan.Step step) {
+        String guest = step.file().guest();
+        GuestState known = new StateReader(context.access()).state().guests().get(guest);
+        if ((known == null) != (step.action() == ApplyPlan.Action.ADD)) {
+            throw Failure.failed(
+                    "somebody has " + (known == null ? "removed or renamed " : "added ") + guest + " meanwhile");
         }
-        GuestSpec spec = file.wanted().specFor(known);
-        FirstStart start = new FirstStart(context, node);
-        if (!start.isDeclared(file.guest())) {
-            image.bring(spec, node, context.progress());
+        if (known != null && step.imageNode() != null && !ApplyPlanner.awaitsImage(known)) {
+            throw Failure.failed(guest + " has started meanwhile");
         }
-        start.run(spec);
+        return known;
+    }
+
+    private String firstStart(ApplyPlan.Step step, CloudImageSource image, TargetNode node) {
+        WantedGuest wanted = step.file().wanted();
+        String guest = wanted.spec().name();
+        present(step);
+        if (!CloudImageSource.hasVolume(node, guest)) {
+            image.bring(wanted.spec(), node, context.progress());
+        }
+        // Again, because the copy can take minutes.
+        GuestSpec spec = wanted.specFor(present(step));
+        String result = new FirstStart(context, node).runAsWritten(spec);
         if (spec.requestedState() != RequestedState.STARTED) {
-            return Optional.of(file.guest() + " is declared, and only node " + node.name()
-                    + " may run it. After its first start, apply the folder again to allow the other nodes");
+            return guest + " is declared, and only node " + node.name()
+                    + " may run it. After its first start, apply the folder again to allow the other nodes";
         }
-        node.forgetElsewhere(context.data(), file.guest());
-        return Optional.empty();
+        node.forgetElsewhere(context.data(), guest);
+        return result;
     }
 }

@@ -56,7 +56,7 @@ public final class FirstStart {
     }
 
     /** @throws Failure if a new guest would begin empty although data waits for it under that storage name */
-    static void requireFound(ClusterState state, String guest, String storageName) {
+    public static void requireFound(ClusterState state, String guest, String storageName) {
         StorageNames.whyNotFound(state, guest, storageName).ifPresent(why -> {
             throw Failure.failed(why);
         });
@@ -85,15 +85,20 @@ public final class FirstStart {
      * @throws Failure if it does not start; it stays declared, and says how to go on
      */
     public String run(GuestSpec wanted) {
-        return run(wanted, false);
+        return run(wanted, false, true);
+    }
+
+    /** The same for a file of a person's own: if it allows only this node, that stays so. */
+    public String runAsWritten(GuestSpec wanted) {
+        return run(wanted, false, false);
     }
 
     /** The same for a copy of a guest that has run: its processor stays as it was written. */
     public String runCopy(GuestSpec wanted) {
-        return run(wanted, true);
+        return run(wanted, true, true);
     }
 
-    private String run(GuestSpec wanted, boolean isCopy) {
+    private String run(GuestSpec wanted, boolean isCopy, boolean opensTie) {
         ClusterState state = states().stateOrEmpty();
         requireFound(state, wanted.name(), wanted.storageName());
         Map<String, GuestState> guests = state.guests();
@@ -109,7 +114,8 @@ public final class FirstStart {
                     .formatted(wanted.name(), node.name(), opening(wanted.name()));
         }
         awaitStarted(wanted.name());
-        context.operator().change(tied, isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed).orFailed();
+        GuestSpec opened = opensTie && isTied(wanted) ? new SpecEdit(addressed).set("nodes.allowed=").done() : addressed;
+        context.operator().change(tied, opened).orFailed();
         return "%s runs on %s. Other nodes can take over once they have a replica. Check with './holdfast replicas'."
                 .formatted(wanted.name(), node.name());
     }

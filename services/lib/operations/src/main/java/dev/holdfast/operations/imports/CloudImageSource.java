@@ -75,18 +75,31 @@ public record CloudImageSource(
         return spec.with(GuestSpec::machine, spec.machine().with(MachineSpec::disks, disks));
     }
 
-    /** @throws Failure if a file is missing or cannot be used, or the node has data of an earlier guest of that name */
-    public void check(GuestSpec spec, TargetNode node) {
-        if (hasData(node, spec.name())) {
-            throw Failure.badInput(
-                    "cloudInit: node " + node.name() + " still has the data of a removed guest " + spec.name()
-                            + ". To go on with that data, remove the section. To delete it, run './holdfast guest remove "
-                            + spec.name() + " --delete-data'");
+    /**
+     * Whether the node lacks the image and the user-data as they are now.
+     *
+     * @throws Failure if a file is missing or cannot be used, or other data of that name waits on the node
+     */
+    public boolean isNeededOn(TargetNode node, GuestSpec spec) {
+        Delivery delivery = new Delivery(node, spec.name(), parts(spec), _ -> {});
+        try {
+            if (node.staged(spec.name()).stage() != StagedVolume.Stage.WHOLE) {
+                return true;
+            }
+        } catch (IOException unreadable) {
+            throw Failure.failed(
+                    "the imported data on node " + node.name() + " cannot be read: " + unreadable.getMessage());
         }
-        parts(spec);
+        if (!delivery.sourceOf(CloudInit.FILE).startsWith(Disc.MARK)) {
+            throw Failure.badInput(
+                    "cloudInit: imported or restored data of " + spec.name() + " waits on node " + node.name()
+                            + ". To start from that data, remove the section. To start from the image, choose another name");
+        }
+        return !delivery.isKnown();
     }
 
-    private static boolean hasData(TargetNode node, String guest) {
+    /** Whether a start of that guest, or of an earlier one of its name, has made a volume on the node. */
+    public static boolean hasVolume(TargetNode node, String guest) {
         try {
             return !StagedVolume.isEmpty(node.live(guest));
         } catch (IOException unreadable) {
@@ -94,11 +107,11 @@ public record CloudImageSource(
         }
     }
 
-    /** Copies the image into the guest's first disk on that node. What an attempt with other files has brought is deleted. */
+    /** Copies the image into the guest's first disk on that node. What an earlier attempt has brought is deleted. */
     public void bring(GuestSpec spec, TargetNode node, ProgressListener progress) {
-        check(spec, node);
-        Delivery delivery = new Delivery(node, spec.name(), parts(spec), progress);
-        delivery.run(!delivery.isKnown(), () -> {});
+        if (isNeededOn(node, spec)) {
+            new Delivery(node, spec.name(), parts(spec), progress).run(true, () -> {});
+        }
     }
 
     private List<Part> parts(GuestSpec spec) {
@@ -142,6 +155,9 @@ public record CloudImageSource(
 
     /** The disc from which cloud-init reads a person's own files. */
     private record Disc(String guest, Map<String, String> files) implements Part {
+        /** Tells data that this class has brought from an import. */
+        static final String MARK = "cloudInit-";
+
         @Override
         public String target() {
             return CloudInit.FILE;
@@ -149,7 +165,7 @@ public record CloudImageSource(
 
         @Override
         public String identity() {
-            return UUID.nameUUIDFromBytes(toString().getBytes(UTF_8)).toString();
+            return MARK + UUID.nameUUIDFromBytes(toString().getBytes(UTF_8));
         }
 
         @Override

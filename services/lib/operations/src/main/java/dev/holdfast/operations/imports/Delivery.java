@@ -78,6 +78,15 @@ final class Delivery {
         }
     }
 
+    /** The identity of the part that was last brought under that name; empty if there was none, or a restore has come since. */
+    String sourceOf(String target) {
+        try {
+            return Files.exists(record.resolveSibling(guest + ".restore")) ? "" : known().getProperty(target, "");
+        } catch (IOException unreadable) {
+            throw Failure.failed(record + " cannot be read: " + Reason.of(unreadable));
+        }
+    }
+
     private boolean bring(boolean anew, Runnable proof) throws IOException {
         if (anew) {
             staged.discard();

@@ -20,14 +20,20 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The accounts of programs. Each has a certificate, a topic for its requests, and its entry in the access list. */
 @NullMarked
@@ -37,6 +43,9 @@ public final class ProgramAccounts {
     private static final int MOST_PATTERNS = 50;
     private static final int LONGEST_PATTERN = 40;
     private static final Duration LONGEST = Duration.ofDays(5 * 366);
+
+    /** A program's topic shares its disks with the heartbeats, and Kafka trims it only every five minutes. */
+    private static final double BYTES_PER_SECOND = 16 << 10;
 
     private final AccessLog log;
     private final ClusterSecrets secrets;
@@ -109,20 +118,20 @@ public final class ProgramAccounts {
                             ? ", or run './holdfast security user renew " + name + "'"
                             : ""));
         }
-        if (name.startsWith("connect-") || name.startsWith("auditor-")) {
-            throw Failure.badInput("USER '" + name + "': consumer groups of other users begin so. Choose another name");
-        }
         if (!new StateReader(log.access()).state().hasRules(RulesVersion.V5)) {
             throw Failure.failed(
                     "programs need this release on all nodes. When they run it, run './holdfast schemas register'");
         }
         // A removal that was cut may have left the topic, and its requests are not the new account's.
         deleteTopic(name);
-        String id = UUID.randomUUID().toString().substring(0, 8);
-        return admit(
-                name,
-                new Program(id, role, guests, end.toString()),
-                "program " + name + " is added with the role " + role);
+        Program program = new Program(UUID.randomUUID().toString().substring(0, 8), role, guests, end.toString());
+        return admit(name, program, "program " + name + " is added with the role " + role, present -> {
+            if (present.programs().containsKey(name)) {
+                throw Failure.failed("somebody else has added a program " + name
+                        + " meanwhile. Renew it to get a valid certificate");
+            }
+            return present.withProgram(name, Optional.of(program));
+        });
     }
 
     /**
@@ -131,22 +140,37 @@ public final class ProgramAccounts {
      * @param guests empty to keep its patterns
      */
     public Path renew(String name, List<String> guests, Instant end) {
-        Program old = known(name);
-        Program next = new Program(old.id(), old.role(), guests.isEmpty() ? old.guests() : guests, end.toString());
-        return admit(name, next, "program " + name + " is renewed until " + end);
+        Program seen = known(name);
+        UnaryOperator<Program> renewal =
+                old -> new Program(old.id(), old.role(), guests.isEmpty() ? old.guests() : guests, end.toString());
+        return admit(
+                name,
+                renewal.apply(seen),
+                "program " + name + " is renewed until " + end,
+                list -> changed(list, name, seen, renewal));
+    }
+
+    /** Changes the account as it is in that list, so that no change or removal by somebody else is undone. */
+    static AccessList changed(AccessList list, String name, Program seen, UnaryOperator<Program> change) {
+        Program present = list.programs().get(name);
+        if (present == null || !present.id().equals(seen.id())) {
+            throw Failure.failed("program " + name + " was removed meanwhile. Nothing was changed");
+        }
+        return list.withProgram(name, Optional.of(change.apply(present)));
     }
 
     /** The certificate comes first: without the authority's key, nothing is changed. */
-    private Path admit(String name, Program program, String change) {
-        Attempt.to("change the access list", () -> log.read().withProgram(name, Optional.of(program)));
+    private Path admit(String name, Program program, String what, UnaryOperator<AccessList> change) {
+        Attempt.to("change the access list", () -> change.apply(log.read()));
         Path folder = new ProgramFiles(log.config(), secrets).write(name, program);
         Admin admin = log.access().admin();
-        log.change(change, list -> list.withProgram(name, Optional.of(program)));
+        log.change(what, change);
         Attempt.to(
                 "make the topic and the rights of " + name + " ('./holdfast security user renew " + name
                         + "' tries again)",
                 () -> {
                     GatewayTopics.createIfMissing(admin, GatewayTopics.requests(name));
+                    setQuota(program.principal(name), BYTES_PER_SECOND);
                     return admin.createAcls(AccessRules.ofProgram(name, program))
                             .all()
                             .get();
@@ -154,19 +178,36 @@ public final class ProgramAccounts {
         return folder;
     }
 
+    /** @param bytesPerSecond null to remove it */
+    private void setQuota(String principal, @Nullable Double bytesPerSecond)
+            throws ExecutionException, InterruptedException {
+        ClientQuotaEntity user = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, principal));
+        ClientQuotaAlteration.Op rate = new ClientQuotaAlteration.Op("producer_byte_rate", bytesPerSecond);
+        log.access()
+                .admin()
+                .alterClientQuotas(List.of(new ClientQuotaAlteration(user, List.of(rate))))
+                .all()
+                .get();
+    }
+
     public void setRole(String name, Role role) {
-        Program changed = known(name).withRole(role);
-        log.change("program " + name + " has the role " + role, list -> list.withProgram(name, Optional.of(changed)));
+        Program seen = known(name);
+        log.change(
+                "program " + name + " has the role " + role,
+                list -> changed(list, name, seen, old -> old.withRole(role)));
     }
 
     /** Its rights end first, so a removal that is cut can be repeated. Requests that still wait are dropped. */
     public void remove(String name) {
-        List<AclBindingFilter> rules = AccessRules.ofProgram(name, known(name)).stream()
+        Program program = known(name);
+        List<AclBindingFilter> rules = AccessRules.ofProgram(name, program).stream()
                 .map(AclBinding::toFilter)
                 .toList();
-        Attempt.to(
-                "remove the access rules of " + name,
-                () -> log.access().admin().deleteAcls(rules).all().get());
+        Attempt.to("remove the access rules of " + name, () -> {
+            log.access().admin().deleteAcls(rules).all().get();
+            setQuota(program.principal(name), null);
+            return name;
+        });
         log.change("program " + name + " is removed", list -> list.withProgram(name, Optional.empty()));
         deleteTopic(name);
         FileTree.discard(secrets.folderOfProgram(name));

@@ -3,8 +3,12 @@ package dev.holdfast.operations.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.Program;
+import dev.holdfast.messaging.security.Role;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +33,20 @@ class ProgramAccountsTest {
         for (String wrong : List.of("", "web.*", "web-1.yaml", "*a*b*c*")) {
             assertThatThrownBy(() -> ProgramAccounts.patternsOf(List.of(wrong)))
                     .hasMessageStartingWith("--guests '" + wrong + "'");
+        }
+    }
+
+    @Test
+    void aChangeKeepsWhatSomebodyElseChangedAndBringsNoRemovedAccountBack() {
+        Program seen = new Program("0a1b2c3d", Role.OPERATE, List.of("*"), NOW.toString());
+        AccessList lowered = AccessList.NONE.withProgram("ci", Optional.of(seen.withRole(Role.LOOK)));
+        AccessList addedAnew = AccessList.NONE.withProgram(
+                "ci", Optional.of(new Program("ffffffff", Role.LOOK, List.of(), NOW.toString())));
+
+        assertThat(ProgramAccounts.changed(lowered, "ci", seen, same -> same)).isEqualTo(lowered);
+        for (AccessList list : List.of(AccessList.NONE, addedAnew)) {
+            assertThatThrownBy(() -> ProgramAccounts.changed(list, "ci", seen, same -> same))
+                    .hasMessageContaining("removed meanwhile");
         }
     }
 }

@@ -26,7 +26,7 @@ public record DryRun(ClusterState after, List<Event> events) {
 
     /** The same for a new or changed guest. */
     public static DryRun of(ClusterState state, GuestSpec spec) {
-        GuestSpecChange change = new GuestSpecChange("dry run " + spec.name(), "nobody", "", Instant.EPOCH, spec);
+        GuestSpecChange change = new GuestSpecChange("dry run " + state.decisions(), "nobody", "", Instant.EPOCH, spec);
         Position nowhere = new Position(TopicCatalogue.GUEST_SPECS.name(), 0);
         return of(DecisionMaker.decide(state, new Input(nowhere, false, spec.name(), change)));
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null if the record has none
  */
-record Delivery(String account, Program program, long offset, byte @Nullable [] value) {
+record RequestRecord(String account, Program program, long offset, byte @Nullable [] value) {
     /** Differs from that of every other request, also of an earlier account of this name. */
     String place() {
         return program.principal(account) + "@" + offset;
