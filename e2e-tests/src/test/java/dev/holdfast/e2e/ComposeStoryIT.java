@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The story of docs/compose.md, with a real Kafdrop in a real browser. Each test builds on the one before. */
 @NullMarked
@@ -83,7 +84,7 @@ class ComposeStoryIT {
 
     @Test
     @Order(2)
-    void theUiShowsTheFenceAndTheRestartAndTheDatabaseAnswersAgain() throws Exception {
+    void theUiShowsTheFenceAndTheRestartAndTheDatabaseAnswersAgain(@TempDir Path profile) throws Exception {
         assertThat(load()).contains("answers on a");
         Compose.await(
                 "the database is replicated",
@@ -95,18 +96,19 @@ class ComposeStoryIT {
         Compose.await(
                 "the feed has the recovery",
                 () -> kcat("auditor", "-C -e -q -t cluster.feed").text().contains("dev.holdfast.GuestRecovered"));
-        try (Browser browser = Browser.start(FOLDER.resolve("browser"))) {
+        try (Browser browser = Browser.start(profile)) {
             Tab tab = browser.newTab();
             tab.resize(1280, 900, false);
             // The tests' browser resolves no names.
             tab.open(HEARTBEATS.replace("localhost", "127.0.0.1"));
-            assertThat(tab.seen("body")).contains("dev.holdfast.Heartbeat", "\"sentAtNs\"");
+            assertThat(tab.evaluate("document.body.innerText").asText())
+                    .contains("dev.holdfast.Heartbeat", "\"sentAtNs\"");
             tab.open(DECISIONS.replace("localhost", "127.0.0.1"));
-            assertThat(tab.seen("body"))
+            assertThat(tab.evaluate("document.body.innerText").asText())
                     .containsPattern("(?s)dev.holdfast.NodeFenced.*a/1\\.\\d+ fenced: no heartbeat")
                     .containsPattern("shop-db: start on [bc]")
                     .containsPattern("shop-db recovered on [bc]");
-            tab.evaluate("[...document.querySelectorAll('div')]"
+            tab.evaluate("[...document.querySelectorAll('.message-detail')]"
                     + ".findLast(row => row.innerText.includes('dev.holdfast.NodeFenced')).scrollIntoView()");
             tab.photograph(FOLDER.resolve("kafdrop.png"));
         }
