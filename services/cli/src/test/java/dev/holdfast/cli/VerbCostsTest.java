@@ -33,7 +33,7 @@ class VerbCostsTest {
             WARNS,
             "node kill, node remove, node replace, guest start, guest ignore, guest switchover, replicate pause",
             "warns by the forecast for the new specification",
-            "guest add, guest set, guest import, guest create",
+            "guest add, guest set, guest import, guest create, apply",
             MEANS_IT,
             """
             down, security enable, fence confirm, fence end-promises, guest stop, guest disable, guest remove, guest rename, guest clear,
@@ -54,7 +54,7 @@ class VerbCostsTest {
             backup copy check, backup copy run, backup copy list, backup copy fetch,
             settings show, settings set, settings gap, schemas list, schemas register,
             security list, security renew, security password, security certificate, security lifetime,
-            security user add, security user list, security user role, security user remove,
+            security user add, security user list, security user role, security user renew, security user remove,
             security factor, security user factor, login, logout,
             security authority renew, security authority retire,
             replay, what-if, audit, audit sign, why, timeline, export, import, receipt, links status, links heal""",

@@ -22,6 +22,7 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.state.StorageState;
 import dev.holdfast.guard.protocol.PromiseStatus;
 import dev.holdfast.node.metrics.BackupMetricsTest;
+import dev.holdfast.node.metrics.GuestUse;
 import dev.holdfast.node.metrics.LogDiskRoom;
 import dev.holdfast.node.metrics.Measures;
 import dev.holdfast.replication.CopyStatus;
@@ -142,7 +143,11 @@ class PrometheusRulesTest {
             node.pool = new PoolHealth("tank", PoolState.ONLINE, 2, 1, 0, Measures.NOW, "");
             node.nodes = List.of(NodeState.absent("a").withReadiness(new NodeReadiness(new Incarnation(1, 1), Duration.ZERO, 0)));
             node.certificates = Map.of("heartbeat", Measures.NOW.plusSeconds(60));
-            node.guests = List.of(BackupMetricsTest.backedUp().edited(edit -> edit.replicas = Map.of("a", TestGuests.REPLICA)));
+            node.guests = List.of(BackupMetricsTest.backedUp().edited(edit -> {
+                edit.replicas = Map.of("a", TestGuests.REPLICA);
+                edit.disks = Map.of("system.raw", 1L);
+            }));
+            node.uses = List.of(new GuestUse("db", 1, 1, 1L, 1L));
             node.lag = OptionalLong.of(0);
             GuardReport guard = new GuardReport(Map.of(), true, Map.of("b", new PeerPaths(1, List.of())), null);
             node.promises = Optional.of(new PromiseStatus(guard, Duration.ofSeconds(1), Duration.ZERO, false));
