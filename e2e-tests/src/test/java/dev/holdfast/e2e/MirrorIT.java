@@ -90,6 +90,7 @@ class MirrorIT {
         assertThat(guest().replication().branches()).isEmpty();
 
         awaitMirror();
+        outliveTheOwnersJava();
         cluster.silenceAndKill(mirror);
         cluster.awaitAnsweringElsewhere(mirror);
         expectEveryRow();
@@ -157,9 +158,8 @@ class MirrorIT {
         int earlier = cluster.events(MirrorEvent.MirrorChanged.class).size();
         cluster.holdfast(0, "node", "stop", stopped, "--no-drain");
         assertThat(cluster.events(MirrorEvent.MirrorChanged.class).stream().skip(earlier))
-                .filteredOn(event -> event.mirror().stage() == Mirror.Stage.LOST)
-                .noneMatch(event -> event.summary().contains("connection")
-                        || event.summary().contains("no answer"));
+                .as("the next mirror is in sync before this one ends")
+                .allMatch(event -> event.mirror().stage() == Mirror.Stage.IN_SYNC);
         assertThat(awaitMirror()).isNotEqualTo(stopped);
         bringBack(stopped);
 
@@ -180,6 +180,15 @@ class MirrorIT {
         await(
                 "its disks are its own again",
                 guest -> guest.mirror().stage() == Mirror.Stage.OFF && Files.notExists(relay));
+    }
+
+    /** The failover that follows then replays a write log which the next process has adopted and cut. */
+    private void outliveTheOwnersJava() {
+        Mirror before = guest().mirror();
+        MirrorKillsIT.restartJava(cluster, List.of(cluster.owner()));
+        long sequence = guest().replicas().get(before.node()).sequence();
+        await("a replica of the next process", guest -> guest.replicas().get(before.node()).sequence() > sequence + 1);
+        assertThat(guest().mirror()).isEqualTo(before);
     }
 
     /** As a person who sees that the node is off. That saves the wait for its silence, which the first test has. */

@@ -11,6 +11,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.lab.guest.DemoGuest;
 import dev.holdfast.lab.load.LoadReport;
@@ -107,9 +108,9 @@ class MirrorOutlivesIT {
                 .hasSizeLessThanOrEqualTo(3);
         begun = System.nanoTime();
         // A cut of the links would lose bytes for good, unlike a real network.
-        cluster.machines().signalServices(before.node(), "STOP");
+        NativeCalls.signal(MirrorKillsIT.mirrorProcess(cluster, before.node()), NativeCalls.SIGSTOP);
         Waiting.pause(GAP);
-        cluster.machines().signalServices(before.node(), "CONT");
+        NativeCalls.signal(MirrorKillsIT.mirrorProcess(cluster, before.node()), NativeCalls.SIGCONT);
         awaitRows();
         say("a pause of its mirror for " + GAP.toSeconds() + " s", begun);
         cluster.healLinks();
@@ -118,17 +119,6 @@ class MirrorOutlivesIT {
         assertThat(guest().mirror()).isEqualTo(before);
         assertThat(qemu()).isEqualTo(qemu);
         expectEveryRow();
-    }
-
-    @Order(2)
-    @ParameterizedTest(name = "the owner's: {0}")
-    @ValueSource(booleans = {true, false})
-    void itIsMirroredAgainAfterTheJavaOfEitherNodeWasKilled(boolean ofOwner) throws Exception {
-        Mirror before = guest().mirror();
-
-        outlive(ofOwner ? cluster.owner() : before.node(), ofOwner ? "the owner" : "the mirror");
-
-        assertThat(guest().mirror().generation()).isGreaterThan(before.generation());
     }
 
     @Test

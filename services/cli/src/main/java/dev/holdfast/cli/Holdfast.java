@@ -1,6 +1,8 @@
 package dev.holdfast.cli;
 
+import dev.holdfast.cli.verb.Caller;
 import dev.holdfast.cli.verb.DurationOption;
+import dev.holdfast.cli.verb.Group;
 import dev.holdfast.cli.verb.Root;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.view.ExitCode;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,7 +52,9 @@ import picocli.CommandLine.Spec;
         })
 public final class Holdfast implements Runnable, Root {
 
-    private static final String DEFAULT_DATA = "holdfast-data";
+    static final String DEFAULT_DATA = "holdfast-data";
+    private static final Map<String, List<String>> SHORT_FORMS = Map.of(
+            "nodes", List.of("node", "list"), "guests", List.of("guest", "list"), "accept-loss", List.of("guest", "accept-loss"));
     private static final String DEBUG = "HOLDFAST_DEBUG";
     /** The widest line of the texts below commands; what is narrower would break them in odd places. */
     private static final int HELP_WIDTH = 115;
@@ -85,19 +90,30 @@ public final class Holdfast implements Runnable, Root {
             description = "Show the version.")
     private boolean version;
 
+    private final Caller caller;
+
+    public Holdfast() {
+        this(Caller.ofThisProcess());
+    }
+
+    private Holdfast(Caller caller) {
+        this.caller = caller;
+    }
+
     @Override
     public Path data() {
-        if (data != null) {
-            return data;
-        }
-        String named = System.getenv("HOLDFAST_DATA");
-        return Path.of(named == null || named.isBlank() ? DEFAULT_DATA : named);
+        String named = caller.environment().getOrDefault("HOLDFAST_DATA", "");
+        return caller.workingFolder().resolve(data != null ? data : Path.of(named.isBlank() ? DEFAULT_DATA : named));
     }
 
     @Override
     public boolean isDataNamed() {
-        String named = System.getenv("HOLDFAST_DATA");
-        return data != null || named != null && !named.isBlank();
+        return data != null || !caller.environment().getOrDefault("HOLDFAST_DATA", "").isBlank();
+    }
+
+    @Override
+    public Caller caller() {
+        return caller;
     }
 
     @Override
@@ -117,14 +133,16 @@ public final class Holdfast implements Runnable, Root {
 
     /** The whole command line, ready to execute. */
     public static CommandLine commandLine() {
-        CommandLine line = new CommandLine(new Holdfast());
+        return whole(Caller.ofThisProcess());
+    }
+
+    private static CommandLine whole(Caller caller) {
+        CommandLine line = new CommandLine(new Holdfast(caller));
         List<CommandLine> registered = ServiceLoader.load(TopCommand.class).stream()
                 .map(command -> new CommandLine(command.get()))
                 .toList();
         registered.stream().filter(command -> !Laboratory.owns(command)).forEach(line::addSubcommand);
-        addShort(line, "nodes", "node", "list");
-        addShort(line, "guests", "guest", "list");
-        addShort(line, "accept-loss", "guest", "accept-loss");
+        List.of("nodes", "guests", "accept-loss").forEach(name -> addShort(line, name));
         Laboratory.commandsAmong(registered).forEach(line::addSubcommand);
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandsByTask::render);
@@ -133,11 +151,36 @@ public final class Holdfast implements Runnable, Root {
 
     /** As much of the command line as these arguments need: building all commands takes longer than most of them run. */
     public static CommandLine commandLineFor(String... arguments) {
+        return commandLineFor(Caller.ofThisProcess(), List.of(arguments));
+    }
+
+    static CommandLine commandLineFor(Caller caller, List<String> arguments) {
+        List<String> words = CommandWords.of(arguments);
+        List<String> full = words.isEmpty() ? words : SHORT_FORMS.getOrDefault(words.getFirst(), words);
         return ServiceLoader.load(TopCommand.class).stream()
-                .filter(command -> arguments.length > 0 && command.type().getAnnotation(Command.class).name().equals(arguments[0]))
+                .filter(command -> !full.isEmpty() && nameOf(command.type()).equals(full.getFirst()))
                 .findFirst()
-                .map(command -> configured(new CommandLine(new Holdfast()).addSubcommand(new CommandLine(command.get()))))
-                .orElseGet(Holdfast::commandLine);
+                .map(command -> {
+                    CommandLine line = new CommandLine(new Holdfast(caller)).addSubcommand(narrowed(command, full));
+                    if (SHORT_FORMS.containsKey(words.getFirst())) {
+                        addShort(line, words.getFirst());
+                    }
+                    return configured(line);
+                })
+                .orElseGet(() -> whole(caller));
+    }
+
+    /** A group with only the command that is named, if one is. */
+    private static CommandLine narrowed(ServiceLoader.Provider<TopCommand> command, List<String> words) {
+        return Arrays.stream(command.type().getAnnotation(Command.class).subcommands())
+                .filter(each -> Group.class.isAssignableFrom(command.type()) && words.size() > 1 && nameOf(each).equals(words.get(1)))
+                .findFirst()
+                .map(named -> new CommandLine(CommandSpec.create().name(words.getFirst())).addSubcommand(new CommandLine(named)))
+                .orElseGet(() -> new CommandLine(command.get()));
+    }
+
+    private static String nameOf(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
     }
 
     private static CommandLine configured(CommandLine line) {
@@ -169,7 +212,9 @@ public final class Holdfast implements Runnable, Root {
         spec.subcommands().values().forEach(each -> spaceOut(each.getCommandSpec()));
     }
 
-    private static void addShort(CommandLine line, String name, String group, String verb) {
+    private static void addShort(CommandLine line, String name) {
+        String group = SHORT_FORMS.get(name).getFirst();
+        String verb = SHORT_FORMS.get(name).getLast();
         CommandLine shorter = new CommandLine(line.getSubcommands().get(group).getSubcommands().get(verb).getCommand().getClass());
         String full = group + " " + verb;
         UsageMessageSpec help = shorter.getCommandSpec().usageMessage();

@@ -4,6 +4,8 @@ import dev.holdfast.schemas.SchemaCatalogue;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.Security;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** The command line's process. */
@@ -15,6 +17,14 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
+            System.out.println(String.join(System.lineSeparator(), new Version().getVersion()));
+            return;
+        }
+        OptionalInt answered = NodeCaller.ask(List.of(args), System.getenv(), System.out, System.err);
+        if (answered.isPresent()) {
+            System.exit(answered.getAsInt());
+        }
         // Before anything logs: what Kafka's clients have to say while a broker is away is not for the user's terminal.
         if (System.getProperty("logback.configurationFile") == null) {
             System.setProperty("logback.configurationFile", "holdfast-cli-logback.xml");

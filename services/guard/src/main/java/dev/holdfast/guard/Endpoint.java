@@ -10,20 +10,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Where a node's guard listens. A Unix socket's path may have 108 bytes at most, so the socket lies in a short
- * folder of the user's and the run folder has a file, guard.endpoint, that names it.
+ * Where a node's guard listens, or another of its processes. A Unix socket's path may have 108 bytes at most, so the socket lies in a short
+ * folder of the user's and the run folder has a file, such as guard.endpoint, that names it.
  */
 public final class Endpoint {
 
-    private static final String FILE = "guard.endpoint";
+    private static final String GUARD = "guard";
     private static final String SUFFIX = ".sock";
 
-    private final Path runFolder;
+    private final Path file;
     private final Path socket;
     private volatile boolean removed;
 
-    private Endpoint(Path runFolder, Path socket) {
-        this.runFolder = runFolder;
+    private Endpoint(Path file, Path socket) {
+        this.file = file;
         this.socket = socket;
     }
 
@@ -33,14 +33,33 @@ public final class Endpoint {
      * @throws IOException if no guard ever ran with this folder
      */
     public static Path read(Path runFolder) throws IOException {
-        return Path.of(Files.readString(runFolder.resolve(FILE)).strip());
+        return read(runFolder, GUARD);
+    }
+
+    /** The same for the endpoint of that name. */
+    public static Path read(Path runFolder, String name) throws IOException {
+        return Path.of(Files.readString(fileOf(runFolder, name)).strip());
+    }
+
+    private static Path fileOf(Path runFolder, String name) {
+        return runFolder.resolve(name + ".endpoint");
+    }
+
+    /** Whether that process has made the socket. */
+    public static boolean isOf(Path socket, ProcessIdentity process) {
+        return socket.endsWith(nameOf(process));
     }
 
     /** A free place for a socket; removes what guards that are dead left behind. */
     public static Endpoint create(Path runFolder) throws IOException {
+        return create(runFolder, GUARD);
+    }
+
+    /** The same under another name. A process can have one endpoint. */
+    public static Endpoint create(Path runFolder, String name) throws IOException {
         Path folder = SocketFolder.choose(runFolder);
         removeThoseOfTheDead(folder);
-        return new Endpoint(runFolder, folder.resolve(nameOf(ProcessIdentity.self())));
+        return new Endpoint(fileOf(runFolder, name), folder.resolve(nameOf(ProcessIdentity.self())));
     }
 
     public Path socket() {
@@ -62,7 +81,7 @@ public final class Endpoint {
     /** Lets clients find it, once something listens there. Only this user may connect. */
     public void publish() throws IOException {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-        AtomicFile.replaceUnsynced(runFolder.resolve(FILE), socket + "\n");
+        AtomicFile.replaceUnsynced(file, socket + "\n");
     }
 
     public void remove() throws IOException {

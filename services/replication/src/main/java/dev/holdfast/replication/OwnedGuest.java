@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -70,7 +71,8 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private final List<MirrorRequest> served = new ArrayList<>();
 
     private final Thread thread;
-    private volatile Listener listener = _ -> {};
+    /** Null until the mirror of a VM listens. An earlier process may have left it a write log, which each snapshot must cut (rule M10). */
+    private volatile @Nullable Listener listener;
     /** Offers the newest snapshot, if there was no target for it. A node that has just started knows no targets yet. */
     private @Nullable Consumer<TargetFeed> openOffer;
 
@@ -99,6 +101,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         this.retention = retention;
         this.taker = new SnapshotTaker(start, owner, process, driver, clock, reports);
         this.schedule = new SnapshotSchedule(start.incoming() != null);
+        this.listener = start.spec().machine() == null ? _ -> {} : null;
         this.thread =
                 Thread.ofPlatform().name("snapshots-" + start.guest()).daemon().start(this::run);
     }
@@ -120,7 +123,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     private boolean awaitRunning() throws InterruptedException {
         long polls = 0;
         while (!isClosedWithin(start.spec().machine() == null || ++polls > QUICK_POLLS ? POLL : QUICK_POLL)) {
-            if (state() instanceof SnapshotSchedule.Starting && process.state() == State.RUN) {
+            if (state() instanceof SnapshotSchedule.Starting && listener != null && process.state() == State.RUN) {
                 taker.prepare();
                 begin();
                 return true;
@@ -199,7 +202,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
     }
 
     private void carryOut(Job job) {
-        switch (taker.take(sequence -> listener.before(sequence))) {
+        switch (taker.take(sequence -> Objects.requireNonNull(listener).before(sequence))) {
             case SnapshotTaker.Taken taken -> {
                 taken(taken.snapshot(), taken.pause(), job.command(), taken.problem());
                 retention.run();

@@ -21,6 +21,7 @@ import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.ReportWriter;
 import dev.holdfast.messaging.TopicReader;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.mirror.LogSilence;
 import dev.holdfast.replication.mirror.MirrorNode;
 import dev.holdfast.replication.mirror.Mirrors;
@@ -96,6 +97,7 @@ public final class ReplicationService implements AutoCloseable {
      * @param floors this machine's replica floors
      * @param sender sends to the other nodes
      * @param peers for mirrors and live migrations
+     * @param mirrorProcess carries the writes of mirrors
      * @param others the other nodes of the cluster: the targets of a guest that names none; asked again and again
      * @param clock the node's witness clock
      * @param placeholders what stands for what in the commands of a guest that is started here
@@ -111,13 +113,14 @@ public final class ReplicationService implements AutoCloseable {
             ReplicaFloors floors,
             SnapshotSender sender,
             Peers peers,
+            MirrorProcess mirrorProcess,
             Supplier<List<String>> others,
             TopicWriter<ReplicaReport> reports,
             Supplier<Duration> clock,
             Function<StartGuest, Placeholders> placeholders,
             Function<String, Optional<GuestState>> known,
             Consumer<byte[], byte[]> consumer,
-            RecordDecoder decoder) {
+            RecordDecoder decoder) throws IOException {
         this.node = owner.node();
         this.incarnation = owner.incarnation();
         this.config = new ReplicaServer.Config(listen, node, incarnation, stallLimit, admission);
@@ -132,7 +135,7 @@ public final class ReplicationService implements AutoCloseable {
         MirrorNode here = new MirrorNode(owner.node(), 
                 driver, () -> guard.runFolder(), peers, known, this.reports::file, report -> reports.carries(report),
                 new LogSilence(guard), clock);
-        this.mirrors = new Mirrors(here);
+        this.mirrors = new Mirrors(here, mirrorProcess);
         this.runs = new OwnedRuns(owner, here, guard, sender, mirrors, retention, placeholders);
         this.replicas = new ReceivedReplicas(owner, driver, mirrors, retention, queues, this.reports::file);
         this.orders = new VolumeOrders(
@@ -173,6 +176,7 @@ public final class ReplicationService implements AutoCloseable {
     public void begin(Map<String, Long> from) throws IOException {
         readBacklog(from);
         server = ReplicaServer.start(config, driver, floors, receives, mirrors, replicas::hear);
+        mirrors.begin();
         backlog.takeOpen().forEach(open -> carryOut(open.order(), open.offset()));
         loop.begin();
         Thread.ofVirtual().name("found-branches").start(branches::tellAll);

@@ -14,7 +14,7 @@ import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QuorumDrive;
-import dev.holdfast.replication.mirror.DiskRelay;
+import dev.holdfast.replication.datapath.DiskRelay;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.mirror.Change;

@@ -12,6 +12,8 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.encoding.Codecs;
 import dev.holdfast.messaging.RecordDecoder;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.storage.directory.Store;
@@ -116,6 +118,7 @@ class ReplicationServiceTest {
         return new ReplicationService(
                 new Owner("a", new Incarnation(1, 1)), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Admission.ANYONE, Duration.ofSeconds(5), null, store.driver, store.floors, null, null,
+                new MirrorProcess(new MirrorLaunch(folder, new Incarnation(1, 1), Optional.empty(), _ -> { })),
                 () -> List.of("b", "c"),
                 null, () -> Duration.ZERO,
                 start -> null, guest -> Optional.ofNullable(specified.get(guest)).map(ReplicationServiceTest::guest), consumer,

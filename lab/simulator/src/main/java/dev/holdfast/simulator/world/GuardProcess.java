@@ -57,7 +57,7 @@ public final class GuardProcess {
     }
 
     /** The state after all that is due. */
-    GuardState state() {
+    public GuardState state() {
         take(new GuardInput.Tick());
         return state;
     }

@@ -25,7 +25,7 @@ public final class Machine {
     /** Longer than any run. */
     private static final long FROZEN_FOR = 86_400 * Chance.SECOND;
 
-    final World world;
+    public final World world;
     public final String name;
     /** Whether a watchdog device ends its guests. */
     final boolean hasDevice;

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
             "'status' shows how much data would be lost.",
         },
         footer = "  ./holdfast guest accept-loss shop-db")
-final class GuestAcceptLoss extends GuestChange {
+final class GuestAcceptLoss extends GuestChange implements RunsOnNode {
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {

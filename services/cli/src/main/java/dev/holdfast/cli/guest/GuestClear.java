@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import picocli.CommandLine.Command;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "clear",
         description = "Clear a guest's error, or its restarts, after you have fixed the cause.",
         footer = "  ./holdfast guest clear shop-db")
-final class GuestClear extends GuestChange {
+final class GuestClear extends GuestChange implements RunsOnNode {
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {

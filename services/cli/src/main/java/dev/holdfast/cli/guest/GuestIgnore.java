@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.cost.Plan;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Command;
             "The cluster does not start, stop, move or recover it until you run 'guest start', 'guest stop' or 'guest disable'.",
         },
         footer = "  ./holdfast guest ignore shop-db --why 'manual repair'")
-final class GuestIgnore extends GuestChange {
+final class GuestIgnore extends GuestChange implements RunsOnNode {
 
     @Override
     protected void weigh(ClusterAccess access, String guest) {

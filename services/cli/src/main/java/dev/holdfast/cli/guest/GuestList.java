@@ -1,5 +1,6 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.overview.GuestLines;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
             "  ./holdfast guest list",
             "  ./holdfast guest list -o json",
         })
-final class GuestList extends Verb {
+final class GuestList extends Verb implements RunsOnNode {
 
     @Override
     public Integer call() {

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.ChangingVerb;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.guest.GuestSnapshots;
 import dev.holdfast.view.Failure;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest maintenance on shop --for 2h --why 'system update'",
             "  ./holdfast guest maintenance off shop",
         })
-final class GuestMaintenance extends ChangingVerb {
+final class GuestMaintenance extends ChangingVerb implements RunsOnNode {
 
     private static final Duration USUAL = Duration.ofHours(1);
 

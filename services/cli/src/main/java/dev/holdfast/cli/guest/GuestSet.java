@@ -2,6 +2,7 @@ package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.Change;
 import dev.holdfast.cli.verb.ChangingVerb;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.operations.guest.GuestDeclaration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast guest set shop-db nodes.preferred=[a,b] environment.TZ=",
             "  ./holdfast guest set erp machine.disks.0.size=80GiB",
         })
-final class GuestSet extends ChangingVerb {
+final class GuestSet extends ChangingVerb implements RunsOnNode {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.guest.GuestSpec;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "'guest add' accepts the output as a file. Passwords are masked.",
         },
         footer = "  ./holdfast guest show shop-db")
-final class GuestShow extends Verb {
+final class GuestShow extends Verb implements RunsOnNode {
 
     @Parameters(paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.guest;
 
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.operations.request.KnownGuest;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "snapshots",
         description = {"List the snapshots that people took of a guest."},
         footer = {"  ./holdfast guest snapshots shop"})
-final class GuestSnapshotList extends Verb {
+final class GuestSnapshotList extends Verb implements RunsOnNode {
 
     @Parameters(index = "0", paramLabel = "GUEST", description = "Name of the guest.")
     private String guest;

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.cost.Plan;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Command;
         name = "start",
         description = "Start a guest and keep it running.",
         footer = "  ./holdfast guest start shop-db")
-final class GuestStart extends GuestChange {
+final class GuestStart extends GuestChange implements RunsOnNode {
 
     @Override
     protected void weigh(ClusterAccess access, String guest) {

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.guest;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
             "Its specification and its replicas are kept.",
         },
         footer = "  ./holdfast guest stop shop-db")
-final class GuestStop extends GuestChange {
+final class GuestStop extends GuestChange implements RunsOnNode {
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {

@@ -2,6 +2,7 @@ package dev.holdfast.cli.node;
 
 import dev.holdfast.cli.verb.ChangingVerb;
 import dev.holdfast.cli.verb.Force;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand.BeginMaintenance;
 import dev.holdfast.core.message.OperatorCommand.EndMaintenance;
 import dev.holdfast.view.cost.Plan;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast node maintenance on a",
             "  ./holdfast node maintenance off a",
         })
-final class NodeMaintenance extends ChangingVerb {
+final class NodeMaintenance extends ChangingVerb implements RunsOnNode {
 
     /** Whether it begins or ends. */
     enum Switch {

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.replica;
 
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.core.state.GuestState;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  ./holdfast replicas shop-db --divergent",
         },
         subcommands = ReplicasDrop.class)
-public final class ReplicasCommand extends Verb implements TopCommand {
+public final class ReplicasCommand extends Verb implements TopCommand, RunsOnNode {
 
     @Parameters(arity = "0..1", paramLabel = "GUEST", description = "Show only this guest. Default: all guests")
     private String guest;

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.replica;
 
 import dev.holdfast.cli.verb.GuestChange;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.cost.Plan;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
                     + "'replicate now' and the last transfer of a switchover still work.",
         },
         footer = "  ./holdfast replicate pause shop-db --why 'bulk load'")
-final class ReplicatePause extends GuestChange {
+final class ReplicatePause extends GuestChange implements RunsOnNode {
 
     @Override
     protected void weigh(ClusterAccess access, String guest) {

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.status;
 
 import dev.holdfast.cli.audit.JournalVerb;
-import dev.holdfast.cli.terminal.Terminal;
+import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Troubles;
@@ -9,7 +9,6 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.health.ClusterHealth;
 import dev.holdfast.core.text.PlainText;
-import dev.holdfast.setup.local.LocalAccess;
 import dev.holdfast.setup.local.LocalCluster;
 import dev.holdfast.setup.local.LocalNode;
 import dev.holdfast.view.ExitCode;
@@ -60,7 +59,7 @@ import picocli.CommandLine.Option;
             "  ./holdfast status --short    one sentence, for monitoring",
             "  ./holdfast status --at 10m   the state 10 minutes ago",
         })
-public final class StatusCommand extends JournalVerb implements TopCommand {
+public final class StatusCommand extends JournalVerb implements TopCommand, RunsOnNode {
 
     @Option(
             names = "--at",
@@ -72,6 +71,11 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
     private boolean isShort;
 
     @Override
+    public boolean mayRunOnNode() {
+        return at == null && !journal.isFile();
+    }
+
+    @Override
     public Integer call() {
         if (at != null || journal.isFile()) {
             return showPast(at == null ? Instant.MAX : Since.parse("--at", at, Instant.now()));
@@ -81,7 +85,7 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
         Optional<LocalCluster> local = config.reach() instanceof Net ? Optional.of(cluster()) : Optional.empty();
         local.ifPresent(this::showTroubles);
         try {
-            ClusterStatus status = ClusterStatus.read(config, () -> local.map(LocalAccess::to).orElseGet(this::access), isShort);
+            ClusterStatus status = ClusterStatus.read(config, () -> local.map(this::accessTo).orElseGet(this::access), isShort);
             return show(config.name(), status.overview(), ClusterLines.when(status.overview()), Instant.now(), status.notices());
         } catch (Failure failure) {
             if (failure.exitCode() != ExitCode.NO_ANSWER) {
@@ -141,7 +145,7 @@ public final class StatusCommand extends JournalVerb implements TopCommand {
             screen().line(Json.line(StatusFields.of(name, overview, backups, notices)));
             return ExitCode.OK;
         }
-        int width = Terminal.width();
+        int width = caller().terminalWidth().getAsInt();
         Stream.concat(ClusterLines.text(name, overview, when).stream(), notices.stream().map(Notice::sentence))
                 .flatMap(line -> Paragraph.lines(Wording.here(line), width, 4).stream())
                 .forEach(screen()::line);

@@ -15,6 +15,8 @@ public interface Root {
 
     OutputFormat format();
 
+    Caller caller();
+
     /** A fresh command line, for a command that runs another one. */
     CommandLine newCommandLine();
 }

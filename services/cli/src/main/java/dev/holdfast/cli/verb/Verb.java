@@ -102,9 +102,17 @@ public abstract class Verb implements Callable<Integer> {
     protected final ClusterAccess access() {
         ClusterConfig config = config();
         return switch (config.reach()) {
-            case Net net -> LocalAccess.to(cluster());
-            case Addresses addresses -> ClusterAccess.to(config, clusterFolder());
+            case Net net -> accessTo(cluster());
+            case Addresses addresses -> ClusterAccess.to(config, clusterFolder(), caller().environment(), caller().node());
         };
+    }
+
+    protected final ClusterAccess accessTo(LocalCluster local) {
+        return LocalAccess.to(local, caller().environment(), caller().node());
+    }
+
+    protected final Caller caller() {
+        return root().caller();
     }
 
     /**

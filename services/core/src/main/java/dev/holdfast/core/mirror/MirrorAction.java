@@ -20,6 +20,12 @@ public sealed interface MirrorAction {
         }
     }
 
+    /** Send each write over that link too. The present one goes on, so the relay must stay in place (rule M11). */
+    record ConnectNext(MirrorState.Link link) implements MirrorAction {}
+
+    /** End that link alone. No write waits for it any more. */
+    record Disconnect(MirrorState.Link link) implements MirrorAction {}
+
     /** File that report. */
     record Report(Mirror mirror) implements MirrorAction {}
 
@@ -29,13 +35,13 @@ public sealed interface MirrorAction {
     /** Let the run's snapshots begin; those of a live migration's target wait for this. */
     record StartSnapshots() implements MirrorAction {}
 
-    /** End the link, and count every write as done. This must not ask QEMU (rule M9). */
+    /** End all links, and count every write as done. This must not ask QEMU (rule M9). */
     record Release() implements MirrorAction {}
 
     /** Take the relay out from under the disks. */
     record Detach() implements MirrorAction {}
 
-    /** Serve the relay of an earlier process, and resume a machine that it has left paused. */
+    /** Serve the relay unless that is done, and resume a machine that an earlier process has left paused. */
     record Recover() implements MirrorAction {}
 
     /** Fail the live migration of this run to that node, or to any node if it is null. */

@@ -2,7 +2,6 @@ package dev.holdfast.core.mirror;
 
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.node.Runner;
-import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.Map;
 
@@ -37,13 +36,6 @@ public record MirrorDuty(
     /** Whether the last report says that there is no mirror. */
     boolean hasReportedEnd() {
         return lastReport != null && !lastReport.takesWrites();
-    }
-
-    /** @param replica null for none */
-    boolean isCopiedSince(Snapshot replica, Duration since) {
-        return replica != null
-                && replica.epoch() == run.epoch()
-                && replica.takenAt().compareTo(since) >= 0;
     }
 
     /** The witness clock keeps a new generation above those of an earlier process. */

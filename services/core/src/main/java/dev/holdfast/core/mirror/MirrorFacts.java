@@ -4,12 +4,16 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.volume.Snapshot;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 
 /**
  * What a node knows when it looks at the mirror of one run.
  *
  * @param guest as this node has read it on the log, however old; null for not at all
+ * @param link of {@link MirrorState#presentLink}
+ * @param next of {@link MirrorState#nextLink}
+ * @param held the links that the mirror process has for this run, whichever process of the service has made them
  */
 public record MirrorFacts(
         GuestState guest,
@@ -18,6 +22,8 @@ public record MirrorFacts(
         Machine machine,
         Volume volume,
         LinkStatus link,
+        LinkStatus next,
+        List<MirrorState.Link> held,
         Handover handover) {
     /**
      * The rest of the cluster, as the log shows it.
@@ -57,7 +63,7 @@ public record MirrorFacts(
     }
 
     /**
-     * The newest link.
+     * One link.
      *
      * @param failure null while it works
      * @param isLeaving whether the other node is about to stop
@@ -90,6 +96,6 @@ public record MirrorFacts(
     }
 
     public MirrorFacts with(Volume checked) {
-        return new MirrorFacts(guest, others, here, machine, checked, link, handover);
+        return new MirrorFacts(guest, others, here, machine, checked, link, next, held, handover);
     }
 }

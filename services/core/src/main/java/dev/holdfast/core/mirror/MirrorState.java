@@ -36,8 +36,14 @@ public sealed interface MirrorState {
     /** The mirror has every acknowledged write, and the log may count on that (rule M3). */
     record InSync(Link link) implements MirrorState {}
 
-    /** As {@link InSync}, until the node that is to have the next mirror has a snapshot that was taken since then. */
-    record Leaving(Link link, Duration since) implements MirrorState {}
+    /** As {@link InSync}. Each write also goes to the next mirror, which lacks its snapshot and is not reported (rule M11). */
+    record Leaving(Link link, Link next, Duration since) implements MirrorState {}
+
+    /** The next mirror is reported as in sync. The log may count on either, until it shows that report (rule M11). */
+    record Switching(Link link, Link next) implements MirrorState {}
+
+    /** As {@link InSync}, for a link that an earlier process of the service has made (rule M10). */
+    record Adopting(Link link) implements MirrorState {}
 
     /** The mirror's end is reported. Writes may wait until the log shows it (rule M2). */
     record Ending() implements MirrorState {}
@@ -78,6 +84,31 @@ public sealed interface MirrorState {
         return this instanceof InSync inSync ? Optional.of(inSync.link()) : Optional.empty();
     }
 
+    /** The link that {@link MirrorFacts#link} describes. */
+    default Optional<Link> presentLink() {
+        return switch (this) {
+            case Connecting(Link link) -> Optional.of(link);
+            case Switching(Link link, Link _) -> Optional.of(link);
+            case Adopting(Link link) -> Optional.of(link);
+            case Arriving(Link link) -> Optional.of(link);
+            case Arrived(Link link) -> Optional.of(link);
+            default -> openLink();
+        };
+    }
+
+    /** The link that is to take the place of the present one. {@link MirrorFacts#next} describes it. */
+    default Optional<Link> nextLink() {
+        if (this instanceof Leaving leaving) {
+            return Optional.of(leaving.next());
+        }
+        return this instanceof Switching switching ? Optional.of(switching.next()) : Optional.empty();
+    }
+
+    /** As {@link #isBound}, for one of its links. */
+    default boolean binds(Link link) {
+        return isBound() && !(this instanceof Leaving leaving && leaving.next().equals(link));
+    }
+
     /** Whether writes may be waiting for the log. */
     default boolean awaitsLog() {
         return this instanceof Ending || this instanceof TakingOver;
@@ -87,6 +118,8 @@ public sealed interface MirrorState {
     default boolean isBound() {
         return this instanceof InSync
                 || this instanceof Leaving
+                || this instanceof Switching
+                || this instanceof Adopting
                 || this instanceof Ending
                 || this instanceof Arrived
                 || this instanceof Syncing syncing && syncing.binds();

@@ -44,15 +44,10 @@ public record MirrorTargets(String owner, Map<String, Rest> rests) {
     }
 
     /** The node that is to take the mirror from one that could keep it a little longer. */
-    Optional<String> successor(String present, GuestState guest, MirrorFacts.Others others, Duration now) {
+    Optional<NodeState> successor(String present, GuestState guest, MirrorFacts.Others others, Duration now) {
         boolean canWait = !guest.replication().isPaused()
-                && others.nodes().stream()
-                        .anyMatch(node -> node.name().equals(present) && node.isLive() && node.shutdown() == null);
-        return canWait && shouldLeave(present, guest, others, now)
-                ? next(guest, others, now)
-                        .map(NodeState::name)
-                        .filter(node -> !others.failing().contains(node))
-                : Optional.empty();
+                && others.nodes().stream().anyMatch(node -> node.name().equals(present) && node.isLive());
+        return canWait && shouldLeave(present, guest, others, now) ? next(guest, others, now) : Optional.empty();
     }
 
     /** Each failure holds the machine's writes for a moment, so the rests double. */

@@ -4,6 +4,7 @@ import dev.holdfast.core.copy.Migration;
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.mirror.MirrorFacts.LinkStatus;
 import dev.holdfast.core.mirror.MirrorFacts.Role;
+import dev.holdfast.core.mirror.MirrorState.Adopting;
 import dev.holdfast.core.mirror.MirrorState.Alone;
 import dev.holdfast.core.mirror.MirrorState.Arrived;
 import dev.holdfast.core.mirror.MirrorState.Arriving;
@@ -16,6 +17,7 @@ import dev.holdfast.core.mirror.MirrorState.Link;
 import dev.holdfast.core.mirror.MirrorState.Orphan;
 import dev.holdfast.core.mirror.MirrorState.Over;
 import dev.holdfast.core.mirror.MirrorState.Starting;
+import dev.holdfast.core.mirror.MirrorState.Switching;
 import dev.holdfast.core.mirror.MirrorState.Syncing;
 import dev.holdfast.core.mirror.MirrorState.TakingOver;
 import dev.holdfast.core.mirror.MirrorState.Unheard;
@@ -23,6 +25,7 @@ import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +37,10 @@ import java.util.stream.Stream;
  * <pre>
  * state       when                                          next        actions
  * Starting    the log shows the run, and QEMU listens       Alone       start snapshots
+ *             the same, and its one link is in sync (M10)   Adopting
  *             the same, and the relay may be attached     * TakingOver  report the end
+ * Adopting    the link works                                InSync      start snapshots, recover until that succeeds
+ *             it does not                                 * TakingOver  report the end
  * Alone       a node is fit, and the log answers          * Connecting  connect
  *             none is                                       Alone       report why; detach if none is wanted now
  * Connecting  the link works                                Syncing     report
@@ -44,11 +50,13 @@ import java.util.stream.Stream;
  *             the mirror has to end                         Alone       report the end, release
  *             the same, and it binds (L4)                 * Ending      report the end
  * InSync      the write log is long                         InSync      take a snapshot
- *             another node is to have the mirror            Leaving     take a snapshot
+ *             another node is to have the mirror (M11)      Leaving     connect to that node too, take a snapshot
  *             the mirror has to end otherwise             * Ending      report the end
- * Leaving     that node has the snapshot, or 1 min passed * Ending      report the end
- *             the mirror has to end otherwise             * Ending      report the end
- *             the mirror may stay                           InSync
+ * Leaving     that node has a snapshot and its cut        * Switching   report
+ *             it fails, or is no longer the right one       InSync      disconnect from it; a node that fails rests
+ *             the mirror cannot wait for it               * Ending      report the end
+ * Switching   the log shows the next mirror (M11)           InSync      disconnect from the old one
+ *             the next link fails                         * Ending      report the end
  * Ending      the log shows the end (M2)                    Alone       release
  * TakingOver  the log shows the end (M2)                    Alone       release, start snapshots, recover until that succeeds
  *
@@ -83,11 +91,14 @@ public final class Mirroring {
     /** How long a target waits for the word of a source that has ended. The source repeats it each second. */
     private static final Duration WORD_WITHIN = Duration.ofSeconds(30);
 
-    /** How long a mirror that is to move waits for the next node's snapshot. */
-    private static final Duration SUCCESSOR_TIMEOUT = Duration.ofMinutes(1);
+    /** How long a mirror on a node that stops waits for the next one. That node waits a little longer. */
+    public static final Duration SUCCESSOR_TIMEOUT = Duration.ofSeconds(10);
 
     /** A write log of this size brings the next snapshot forward, so that a failover has little to replay. */
     private static final long LONG_LOG_BYTES = 256L << 20;
+
+    private static final String NODE_STOPS = "its node is being stopped";
+    private static final String NO_SNAPSHOT = "no snapshot gets there; see 'replicas'";
 
     /** What to remember, even if one of the actions fails. */
     public record Step(MirrorDuty duty, List<MirrorAction> actions) {
@@ -182,8 +193,10 @@ public final class Mirroring {
             case Alone _ -> alone();
             case Syncing(Link link, boolean binds) -> syncing(link, binds);
             case InSync(Link link) -> inSync(link);
-            case Leaving(Link link, Duration since) -> leaving(link, since);
-            case Ending _ -> isEndRecorded() ? stay().in(new Alone()).and(new MirrorAction.Release()) : stay();
+            case Adopting(Link link) -> adopting(link);
+            case Leaving(Link link, Link next, Duration since) -> leaving(link, next, since);
+            case Switching(Link link, Link next) -> switching(link, next);
+            case Ending _ -> isRecorded() ? stay().in(new Alone()).and(new MirrorAction.Release()) : stay();
             case TakingOver _ -> takingOver();
             case Arrived(Link link) -> arrived(link);
         };
@@ -209,8 +222,28 @@ public final class Mirroring {
             return stay().and(new MirrorAction.StartSnapshots());
         }
         return facts.machine().mayBeAttached()
-                ? takeOver()
+                ? adopt().orElseGet(this::takeOver)
                 : stay().in(new Alone()).and(new MirrorAction.StartSnapshots());
+    }
+
+    /** Rule M10. Beside a second link, a report that names that one may still be on its way to the log. */
+    private Optional<Step> adopt() {
+        if (facts.held().size() != 1 || guest.openMigration().isPresent()) {
+            return Optional.empty();
+        }
+        Link link = facts.held().getFirst();
+        return guest.completeMirror()
+                .filter(recorded -> recorded.generation() == link.generation())
+                .map(recorded -> step(duty.afterReport(recorded, now).in(new Adopting(link))));
+    }
+
+    private Step adopting(Link link) {
+        if (endAfterLinkFailure(link).isPresent()) {
+            return takeOver();
+        }
+        return facts.machine().isRecovered()
+                ? stay().in(new InSync(link))
+                : step(duty, new MirrorAction.StartSnapshots(), new MirrorAction.Recover());
     }
 
     private Step withoutSource() {
@@ -249,7 +282,7 @@ public final class Mirroring {
     }
 
     private Step takingOver() {
-        if (!isEndRecorded()) {
+        if (!isRecorded()) {
             return stay();
         }
         return facts.machine().isRecovered()
@@ -303,37 +336,91 @@ public final class Mirroring {
             return binds ? ifSound(end.get().in(new Ending())) : endUnbound(end.get());
         }
         if (status.base() != null && !facts.here().isLogSilent()) {
-            Mirror inSync = new Mirror(
-                    duty.run().epoch(), link.generation(), Mirror.Stage.IN_SYNC, link.node(), status.base(), null, 0);
-            return ifSound(report(duty.in(new InSync(link)), inSync, now));
+            return reportInSync(link, status.base(), new InSync(link));
         }
         return keepMirror(link, status.snapshot() == Delivery.NOT_ASKED);
     }
 
-    private Step inSync(Link link) {
-        if (successor(link).isPresent() && !isDamaged()) {
-            return stay().in(new Leaving(link, now)).and(new MirrorAction.TakeSnapshot(link.node()));
-        }
-        return endOrKeep(link);
+    private Step reportInSync(Link link, Snapshot base, MirrorState next) {
+        Mirror inSync =
+                new Mirror(duty.run().epoch(), link.generation(), Mirror.Stage.IN_SYNC, link.node(), base, null, 0);
+        return ifSound(report(duty.in(next), inSync, now));
     }
 
-    /** The next mirror is then in sync soon, and a failover in between loses little. */
-    private Step leaving(Link link, Duration since) {
-        boolean isBehind = successor(link)
-                .filter(node -> !duty.isCopiedSince(guest.replicas().get(node), since))
-                .isPresent();
-        if (isBehind && now.minus(since).compareTo(SUCCESSOR_TIMEOUT) < 0) {
-            return keepMirror(link, false);
+    private Step inSync(Link link) {
+        Optional<NodeState> successor = isDamaged() ? Optional.empty() : successor(link);
+        if (successor.isEmpty()) {
+            return endOrKeep(link);
         }
-        return mustEnd(link).isPresent() ? endOrKeep(link) : stay().in(new InSync(link));
+        boolean awaitsDeparture =
+                guest.openMigration().isPresent() && facts.handover().role() != Role.NEEDS_MIRROR;
+        if (awaitsDeparture || facts.here().isLogSilent()) {
+            return stay();
+        }
+        Link next = new Link(successor.get().name(), successor.get().incarnation(), duty.nextGeneration(now));
+        return step(
+                duty.in(new Leaving(link, next, now)),
+                new MirrorAction.ConnectNext(next),
+                new MirrorAction.TakeSnapshot(next.node()));
+    }
+
+    /** The log cannot count on the next link yet, so no write has to wait for a decision about that one. */
+    private Step leaving(Link link, Link next, Duration since) {
+        Step stays = stay().in(new InSync(link)).and(new MirrorAction.Disconnect(next));
+        String failure = failureOfNext();
+        if (failure != null) {
+            return new Step(stays.duty().afterFailure(next, now), stays.actions())
+                    .and(new MirrorAction.GiveUpMigration(next.node(), next.node() + ": " + failure));
+        }
+        boolean isStillWanted = successor(link)
+                .filter(node -> node.name().equals(next.node()))
+                .isPresent();
+        if (!isStillWanted || isDamaged()) {
+            return stays;
+        }
+        if (facts.next().base() != null && !facts.here().isLogSilent()) {
+            return reportInSync(next, facts.next().base(), new Switching(link, next));
+        }
+        boolean isTooLate = facts.link().isLeaving() && now.minus(since).compareTo(SUCCESSOR_TIMEOUT) >= 0;
+        return isTooLate ? endOrKeep(link) : stay();
+    }
+
+    /** Null while the next mirror may still come into sync. */
+    private String failureOfNext() {
+        LinkStatus next = facts.next();
+        if (next.failure() != null) {
+            return next.failure();
+        }
+        if (next.isLeaving()) {
+            return NODE_STOPS;
+        }
+        return next.snapshot() == Delivery.FAILED ? NO_SNAPSHOT : null;
+    }
+
+    /** If the old link fails meanwhile, writes wait until the log shows the next one. */
+    private Step switching(Link link, Link next) {
+        if (isRecorded()) {
+            return stay().in(new InSync(next)).and(new MirrorAction.Disconnect(link));
+        }
+        String failure = facts.next().failure();
+        return failure == null ? stay() : ifSound(reportFailure(next, failure).in(new Ending()));
     }
 
     /** The node that is to have the mirror instead, if nothing else ends it. */
-    private Optional<String> successor(Link link) {
-        boolean mustEndNow = endAfterLinkFailure(link).isPresent()
+    private Optional<NodeState> successor(Link link) {
+        boolean mustEndNow = facts.link().failure() != null
+                || isVoidedByLog()
                 || facts.machine().disksChange()
                 || facts.here().isRestarting();
-        return mustEndNow ? Optional.empty() : duty.targets().successor(link.node(), guest, facts.others(), now);
+        if (mustEndNow) {
+            return Optional.empty();
+        }
+        if (facts.link().isLeaving()) {
+            return guest.openMigration().isPresent() || facts.here().isLogSilent()
+                    ? Optional.empty()
+                    : duty.targets().afterFailure(link, now).next(guest, facts.others(), now);
+        }
+        return duty.targets().successor(link.node(), guest, facts.others(), now);
     }
 
     private Optional<Step> mustEnd(Link link) {
@@ -363,16 +450,20 @@ public final class Mirroring {
             return Optional.of(reportFailure(link, facts.link().failure()));
         }
         if (facts.link().isLeaving()) {
-            return Optional.of(reportFailure(link, "its node is being stopped"));
+            return Optional.of(reportFailure(link, NODE_STOPS));
         }
-        Mirror recorded = guest.mirror();
-        boolean isVoidedByLog = recorded != null && recorded.isAfter(duty.lastReport());
-        return isVoidedByLog ? Optional.of(reportFailure(link, String.valueOf(recorded.reason()))) : Optional.empty();
+        return isVoidedByLog()
+                ? Optional.of(reportFailure(link, String.valueOf(guest.mirror().reason())))
+                : Optional.empty();
+    }
+
+    private boolean isVoidedByLog() {
+        return guest.mirror() != null && guest.mirror().isAfter(duty.lastReport());
     }
 
     private Optional<Step> endAfterFailedSnapshot(Link link) {
         return facts.link().snapshot() == Delivery.FAILED
-                ? Optional.of(reportFailure(link, "no snapshot gets there; see 'replicas'"))
+                ? Optional.of(reportFailure(link, NO_SNAPSHOT))
                 : Optional.empty();
     }
 
@@ -459,8 +550,8 @@ public final class Mirroring {
                 || guest.openMigration().isPresent();
     }
 
-    /** Rule M2. */
-    private boolean isEndRecorded() {
+    /** Rules M2 and M11: whether the log shows the last report, or something later. */
+    private boolean isRecorded() {
         return !duty.lastReport().isAfter(guest.mirror())
                 && guest.mirror().epoch() == duty.run().epoch();
     }

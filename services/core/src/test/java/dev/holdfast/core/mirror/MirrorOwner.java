@@ -37,6 +37,8 @@ public final class MirrorOwner {
     public Machine machine = new Machine(true, false, false, false);
     public Volume volume = Volume.SOUND;
     public LinkStatus link = FRESH;
+    public LinkStatus next = FRESH;
+    public List<MirrorState.Link> held = List.of();
     public Handover handover = new Handover(Role.NONE, false, false, false);
     /** Whether its reports get to the log. */
     public boolean isHeard = true;
@@ -98,6 +100,8 @@ public final class MirrorOwner {
                 machine,
                 Volume.UNCHECKED,
                 link,
+                next,
+                held,
                 handover);
         Mirroring.Step step = Mirroring.decide(duty, facts, now);
         return take(step.needsCheck() ? Mirroring.decide(duty, facts.with(volume), now) : step);

@@ -25,15 +25,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class MirroringTest {
     private static final MirrorAction RELEASE = new MirrorAction.Release();
+    private static final LinkStatus STOPPING = new LinkStatus(null, true, null, 0, Delivery.ARRIVED);
 
     /** Each reason for which a mirror ends. */
     enum Trouble {
         LINK_FAILS(owner -> owner.link = LinkStatus.failed("no answer")),
-        NODE_STOPS(owner -> owner.link = new LinkStatus(null, true, null, 0, Delivery.ARRIVED)),
+        NODE_STOPS(owner -> {
+            owner.replicated = Set.of(owner.node());
+            owner.link = STOPPING;
+        }),
         DISKS_CHANGE(owner -> owner.machine = new Machine(true, true, true, false)),
         SERVICES_RESTART(owner -> owner.here = new MirrorFacts.Here(false, true)),
-        NODE_UNFIT(owner ->
-                owner.cluster.ask(new OperatorCommand.ShutdownNode(owner.node(), ShutdownPolicy.MIGRATE, false)));
+        NODE_UNFIT(owner -> {
+            owner.replicated = Set.of(owner.node());
+            owner.cluster.ask(new OperatorCommand.ShutdownNode(owner.node(), ShutdownPolicy.MIGRATE, false));
+        });
 
         private final Consumer<MirrorOwner> strike;
 
@@ -160,30 +166,65 @@ class MirroringTest {
     }
 
     @Test
-    void aMirrorLeavesItsNodeOnlyWhenTheNextOneHasAFreshSnapshot() {
+    void aMirrorLeavesItsNodeOnlyWhenTheLogShowsTheNextOneInSync() {
         MirrorOwner owner = leaving();
+        MirrorState.Link old = owner.duty.state().presentLink().orElseThrow();
+        owner.pass(600);
         assertThat(owner.look(3)).isEmpty();
-        assertThat(owner.cluster.db().completeMirror()).isPresent();
 
-        owner.cluster.replicated("db", "b", "c");
+        owner.isHeard = false;
+        owner.next = synced(owner);
+        assertThat(owner.look(3)).singleElement().isInstanceOf(MirrorAction.Report.class);
+        assertThat(owner.cluster.db().isMirroredOn(old.node())).isTrue();
 
-        assertThat(owner.look(2)).contains(RELEASE);
+        owner.isHeard = true;
+        owner.pass(11);
+        assertThat(owner.look(2)).doesNotContain(RELEASE).endsWith(new MirrorAction.Disconnect(old));
+        assertThat(owner.cluster.db().completeMirror().orElseThrow().node()).isNotEqualTo(old.node());
     }
 
     @Test
-    void aMirrorWaitsAtMostAMinuteForTheNextNode() {
+    void aNextMirrorThatFailsCostsThePresentOneNothing() {
         MirrorOwner owner = leaving();
-        owner.pass(60);
+        MirrorState.Link next = owner.duty.state().nextLink().orElseThrow();
+        owner.next = LinkStatus.failed("refused");
+
+        assertThat(owner.look(3))
+                .containsExactly(
+                        new MirrorAction.Disconnect(next),
+                        new MirrorAction.GiveUpMigration(next.node(), next.node() + ": refused"));
+        assertThat(owner.cluster.db().completeMirror()).isPresent();
+    }
+
+    @Test
+    void aNextMirrorThatFailsAfterItsReportHoldsWritesUntilTheLogShowsTheEnd() {
+        MirrorOwner owner = leaving();
+        owner.isHeard = false;
+        owner.next = synced(owner);
+        owner.look();
+        owner.next = LinkStatus.failed("no answer");
+
+        assertThat(owner.look(3)).doesNotContain(RELEASE).noneMatch(MirrorAction.Disconnect.class::isInstance);
+        assertThat(owner.duty.state()).isEqualTo(new MirrorState.Ending());
+    }
+
+    @Test
+    void aMirrorOnANodeThatStopsWaitsTenSecondsForTheNextOne() {
+        MirrorOwner owner = MirrorOwner.inSync();
+        owner.link = STOPPING;
+        assertThat(owner.look(3)).hasSize(2).first().isInstanceOf(MirrorAction.ConnectNext.class);
+
+        owner.pass(10);
         assertThat(owner.look(2)).contains(RELEASE);
     }
 
     @Test
     void aMirrorThatWasAboutToLeaveStaysIfItsNodeIsFitAgain() {
         MirrorOwner owner = leaving();
+        MirrorState.Link next = owner.duty.state().nextLink().orElseThrow();
         owner.cluster.ask(new OperatorCommand.EndMaintenance(owner.node()));
-        owner.pass(60);
 
-        assertThat(owner.look(2)).isEmpty();
+        assertThat(owner.look(2)).containsExactly(new MirrorAction.Disconnect(next));
         assertThat(owner.duty.state()).isInstanceOf(MirrorState.InSync.class);
     }
 
@@ -191,15 +232,50 @@ class MirroringTest {
     void aMirrorThatFailsWhileItIsAboutToLeaveEndsAtOnce() {
         MirrorOwner owner = leaving();
         owner.link = LinkStatus.failed("no answer");
-        assertThat(owner.look(2)).contains(RELEASE);
+
+        assertThat(owner.look(3)).contains(RELEASE);
     }
 
     private static MirrorOwner leaving() {
         MirrorOwner owner = MirrorOwner.inSync();
-        owner.cluster.beatsFor(Duration.ofSeconds(5));
-        owner.now = owner.cluster.node("a").sentAt();
         owner.cluster.ask(new OperatorCommand.BeginMaintenance(owner.node()));
-        assertThat(owner.look()).containsExactly(new MirrorAction.TakeSnapshot(owner.node()));
+        List<MirrorAction> begun = owner.look();
+        MirrorState.Link next = owner.duty.state().nextLink().orElseThrow();
+        assertThat(begun)
+                .containsExactly(new MirrorAction.ConnectNext(next), new MirrorAction.TakeSnapshot(next.node()));
+        return owner;
+    }
+
+    private static LinkStatus synced(MirrorOwner owner) {
+        return new LinkStatus(null, false, owner.link.base(), 0, Delivery.ARRIVED);
+    }
+
+    @Test
+    void aRestartedServiceAdoptsTheMirrorInSyncAndReportsNothing() {
+        MirrorOwner before = MirrorOwner.inSync();
+        MirrorOwner owner = restarted(before);
+
+        assertThat(owner.look(2)).containsExactly(new MirrorAction.StartSnapshots(), new MirrorAction.Recover());
+        owner.machine = new Machine(true, true, false, true);
+        assertThat(owner.look(2)).containsExactly(new MirrorAction.TakeSnapshot(before.node()));
+        assertThat(owner.duty.state()).isEqualTo(before.duty.state());
+    }
+
+    @Test
+    void anAdoptedLinkThatHasFailedMeanwhileEndsAsAnyOther() {
+        MirrorOwner owner = restarted(MirrorOwner.inSync());
+        owner.link = LinkStatus.failed("the connection ended");
+        owner.isHeard = false;
+
+        assertThat(owner.look(4)).singleElement().isInstanceOf(MirrorAction.Report.class);
+        assertThat(owner.duty.state()).isEqualTo(new MirrorState.TakingOver());
+    }
+
+    private static MirrorOwner restarted(MirrorOwner before) {
+        MirrorOwner owner = new MirrorOwner(before.cluster, before.duty.run(), null);
+        owner.machine = new Machine(true, true, false, false);
+        owner.held = List.of(before.duty.state().openLink().orElseThrow());
+        owner.pass(1);
         return owner;
     }
 

@@ -40,13 +40,13 @@ final class Orphans {
         kill(ProcessTable.read(), node == null ? Set.of() : Set.of(node.pid()), true);
     }
 
-    /** Kills what the death of the node's process leaves: all but the guard and what the guard answers for. */
-    void killAllButThoseOf(ProcessIdentity guard) {
+    /** Kills what the death of the node's process leaves: all but these processes, and what they answer for. */
+    void killAllButThoseOf(List<ProcessIdentity> survivors) {
         ProcessTable table = ProcessTable.read();
         Set<Integer> spared = new HashSet<>();
-        if (guard != null) {
-            spared.add(guard.pid());
-            table.descendantsOf(guard.pid()).forEach(entry -> spared.add(entry.pid()));
+        for (ProcessIdentity survivor : survivors) {
+            spared.add(survivor.pid());
+            table.descendantsOf(survivor.pid()).forEach(entry -> spared.add(entry.pid()));
         }
         kill(table, spared, false);
     }

@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Stands for the machine: keeps the guard and the node's process running, and kills what either leaves behind. One
@@ -46,6 +48,7 @@ final class Supervisor {
     private final SilentGuard questions;
     private final Optional<DeviceStop> watchdog;
     private final RelayStandIns relays;
+    private final PidFile mirror;
     private volatile Stop stop = Stop.NOT_ASKED;
     private long stopDeadlineNanos;
     private long stopBeganNanos;
@@ -62,6 +65,7 @@ final class Supervisor {
         this.questions = new SilentGuard(settings.runFolder(), log);
         this.watchdog = settings.watchdog().map(device -> new DeviceStop(device, log::say));
         this.relays = new RelayStandIns(settings.runFolder(), log::say);
+        this.mirror = new PidFile(settings.runFolder(), PidFile.MIRROR);
     }
 
     /** Begins an orderly stop; may be called from any thread. */
@@ -115,7 +119,7 @@ final class Supervisor {
             }
         }
         if (!node.isUp() && !node.orphans().areGone()) {
-            node.orphans().killAllButThoseOf(guard.identity());
+            node.orphans().killAllButThoseOf(survivors());
         }
         if (stop == Stop.NOT_ASKED) {
             startIfDue(guard);
@@ -123,7 +127,7 @@ final class Supervisor {
                 node.startAgainWithin(BETWEEN_STARTS_WHILE_ARMED);
             }
             if (!settings.node().isEmpty()) {
-                if (!node.isUp()) {
+                if (!node.isUp() && node.orphans().areGone() && mirror.alive().isEmpty()) {
                     relays.takeOver();
                 }
                 startIfDue(node);
@@ -131,6 +135,11 @@ final class Supervisor {
         } else {
             continueStop();
         }
+    }
+
+    /** Of the node's process. The mirror process is of no use without the guard's guests. */
+    private List<ProcessIdentity> survivors() {
+        return guard.isUp() ? Stream.concat(Stream.of(guard.identity()), mirror.alive().stream()).toList() : List.of();
     }
 
     private void startIfDue(Kept kept) {

@@ -36,6 +36,7 @@ import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.registry.RegistryView;
 import dev.holdfast.node.agent.BrokerClients;
 import dev.holdfast.node.agent.Follower;
+import dev.holdfast.node.commands.HeardBeats;
 import dev.holdfast.node.disk.NodeDisks;
 import dev.holdfast.node.endpoint.GuardQuestions;
 import dev.holdfast.node.metrics.GuestUse;
@@ -225,6 +226,7 @@ final class NodeBeans {
             FenceService fencing,
             DecisionWatch watch,
             Tally tally,
+            HeardBeats heard,
             ReportAdditions additions) {
         Supplier<PoolHealth> volumes = () -> pool.newestUnder(watch.cluster().map(ClusterView::rules).orElse(null));
         MachineClock clock = SystemClock.INSTANCE;
@@ -236,6 +238,7 @@ final class NodeBeans {
                 (beat, offset) -> {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);
+                    heard.heard();
                 },
                 additions::addTo));
         host.onCarrierLoss(agent::beatEarly);
@@ -253,6 +256,11 @@ final class NodeBeans {
     @Singleton
     PrometheusMeterRegistry meters() {
         return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    }
+
+    @Singleton
+    HeardBeats heardBeats() {
+        return new HeardBeats();
     }
 
     @Singleton

@@ -16,6 +16,8 @@ import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.messaging.security.Program;
 import dev.holdfast.node.NodeService;
 import dev.holdfast.node.agent.BrokerClients;
+import dev.holdfast.node.commands.CommandServer;
+import dev.holdfast.node.commands.HeardBeats;
 import dev.holdfast.node.endpoint.OwnLease;
 import dev.holdfast.node.requests.RequestServer;
 import dev.holdfast.node.roles.RoleKeeper;
@@ -55,6 +57,7 @@ public final class NodeServices implements NodeService {
     private ApplicationContext context;
     private Optional<RequestServer> requests = Optional.empty();
     private Optional<GatewayService> gateway = Optional.empty();
+    private Optional<CommandServer> commands = Optional.empty();
     private Optional<BrokerKeeper> broker = Optional.empty();
     private final List<RoleKeeper> roles = new ArrayList<>();
     private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
@@ -142,6 +145,8 @@ public final class NodeServices implements NodeService {
             // Before the log answers: codes are checked without a quorum too.
             requests.get().start();
         }
+        commands = agent.map(_ -> new CommandServer(folder.run(), new CommandServer.Node(
+                config.cluster().clusterId(), context.getBean(Codecs.class), watch, context.getBean(HeardBeats.class))));
         int voters = config.cluster().voters().size();
         broker.ifPresent(own -> roles.add(new RoleKeeper(config, folder.run(), ServiceName.BROKER, own, watch)));
         quorum.ifPresent(own -> roles.add(
@@ -154,6 +159,7 @@ public final class NodeServices implements NodeService {
             followers.start();
             agent.ifPresent(Agent::start);
             gateway.ifPresent(GatewayService::start);
+            commands.ifPresent(CommandServer::start);
         });
     }
 
@@ -202,6 +208,7 @@ public final class NodeServices implements NodeService {
             return;
         }
         context.getBean(IdsFirst.class).close();
+        commands.ifPresent(CommandServer::close);
         // First, so that a stop which takes too long does not count as a crash.
         context.findBean(ReportAdditions.class).ifPresent(ReportAdditions::close);
         if (services.has(ServiceName.REPLICATION)) {

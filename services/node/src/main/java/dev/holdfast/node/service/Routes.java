@@ -10,8 +10,10 @@ import dev.holdfast.cluster.ssh.SshSettings;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.heartbeat.GuardPeers;
+import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.replication.Stall;
+import dev.holdfast.replication.datapath.MirrorRoute;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
 import dev.holdfast.replication.transport.RouteFallback;
@@ -37,6 +39,7 @@ final class Routes implements GuardPeers.Places {
     private final Map<String, SshLogins> logins = new ConcurrentHashMap<>();
 
     private final Map<String, RouteFallback> fallbacks = new ConcurrentHashMap<>();
+    private final Optional<Credentials.Certificate> certificate;
     private final Optional<PeerTls> tls;
     private final Optional<SshSettings> ssh;
     /** As the log says, once it was read. */
@@ -48,9 +51,10 @@ final class Routes implements GuardPeers.Places {
         this.config = config;
         this.timing = Timing.named(config.cluster().profile());
         this.nodes = new KnownNodes(config, folder);
-        this.tls = config.cluster().secure()
-                ? Optional.of(new PeerTls(folder.secrets().of(ServiceName.REPLICATION)))
+        this.certificate = config.cluster().secure()
+                ? Optional.of((Credentials.Certificate) folder.secrets().of(ServiceName.REPLICATION))
                 : Optional.empty();
+        this.tls = certificate.map(PeerTls::new);
         this.ssh = config.replication().ssh().map(given -> given.settings(folder));
         ssh.ifPresent(settings -> ReplicationConfig.checked(() -> {
             settings.requireFiles();
@@ -104,6 +108,20 @@ final class Routes implements GuardPeers.Places {
         return tls.filter(own -> own.list().encryptedCopies())
                 .<Route>map(own -> new TlsRoute(carrier, own, node, stallLimit()))
                 .orElse(carrier);
+    }
+
+    /** The same way, for the mirror process. */
+    MirrorRoute mirrorRouteTo(String node, Optional<String> preferred) {
+        String host = config.cluster().hostOf(node);
+        return new MirrorRoute(
+                machineOf(host), preferred.orElse(null), Ports.REPLICATION,
+                ssh.map(settings -> MirrorRoute.Ssh.of(settings, host, listenOf(node).getHostString())).orElse(null),
+                tls.filter(own -> own.list().encryptedCopies()).isPresent(), connectLimit());
+    }
+
+    /** Of this node's replication; empty in a cluster without access control. */
+    Optional<Credentials.Certificate> certificate() {
+        return certificate;
     }
 
     /** Empty in a cluster without access control. */

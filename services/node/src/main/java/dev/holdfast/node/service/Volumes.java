@@ -13,12 +13,14 @@ import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterView;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.heartbeat.incarnation.KafkaClients;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.WitnessClock;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.TopicWriter;
 import dev.holdfast.node.agent.Follower;
@@ -30,6 +32,8 @@ import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.RoutedSender;
 import dev.holdfast.replication.RunAncestors;
 import dev.holdfast.replication.Scrubber;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
@@ -93,6 +97,8 @@ public final class Volumes implements Follower.Service {
 
     @Override
     public Follower.Work begin(PresentIncarnation present, GuardClient guard) throws IOException {
+        MirrorProcess mirrorProcess = new MirrorProcess(new MirrorLaunch(
+                facts.run(), present.incarnation(), routes.certificate(), process -> endWithGuests(guard, process)));
         OlderVolumes.setAside(facts.machine(), storage.driver());
         Incarnation incarnation = present.incarnation();
         Producer<byte[], byte[]> reports = clients.reports("replica-reports");
@@ -107,8 +113,8 @@ public final class Volumes implements Follower.Service {
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
                 new Peers(() -> log.nodes().values(), () -> log.guests().values(), this::routeTo,
-                        routes.connectLimit(), bandwidth.bytesPerSecond()),
-                this::others, writer,
+                        node -> routes.mirrorRouteTo(node, preferredAddress(node)), routes.connectLimit(), bandwidth.bytesPerSecond()),
+                mirrorProcess, this::others, writer,
                 WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE)::now,
                 start -> facts.placeholders(start, storage.live(start.spec().storageName())),
                 log::guest,
@@ -149,9 +155,19 @@ public final class Volumes implements Follower.Service {
         backups.close();
     }
 
+    private static void endWithGuests(GuardClient guard, ProcessIdentity process) throws IOException {
+        if (guard.addHelper(process) instanceof Answer.Refused<?> refused) {
+            throw new IOException("the guard does not take the mirror process: " + refused.detail());
+        }
+    }
+
     private Route routeTo(String node) {
+        return routes.to(node, preferredAddress(node));
+    }
+
+    private Optional<String> preferredAddress(String node) {
         List<HostInterface> cards = Optional.ofNullable(log.nodes().get(node)).map(NodeState::interfaces).orElse(List.of());
-        return routes.to(node, routes.addressOf(node).flatMap(usual -> network.addressOf(usual, cards)));
+        return routes.addressOf(node).flatMap(usual -> network.addressOf(usual, cards));
     }
 
     private void take(Connection connection) throws IOException {

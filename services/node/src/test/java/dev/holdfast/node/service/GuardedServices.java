@@ -27,6 +27,7 @@ import dev.holdfast.messaging.RecordDecoder;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.TopicWriter;
+import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.recovery.RecoveryService;
 import dev.holdfast.recovery.action.ViewerPort;
@@ -34,6 +35,9 @@ import dev.holdfast.recovery.facts.NodeFacts;
 import dev.holdfast.replication.Owner;
 import dev.holdfast.replication.ReplicationService;
 import dev.holdfast.replication.SnapshotSender;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
+import dev.holdfast.replication.datapath.MirrorRoute;
 import dev.holdfast.replication.mirror.Peers;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Route;
@@ -88,7 +92,8 @@ final class GuardedServices implements AutoCloseable {
 
     /** How its replication is reached, and reaches that of the other nodes. */
     record Network(
-            InetSocketAddress listen, Admission admission, SnapshotSender sender, Function<String, Route> routes) {}
+            InetSocketAddress listen, Admission admission, SnapshotSender sender, Function<String, Route> routes,
+            Function<String, MirrorRoute> mirrorRoutes, Optional<Credentials.Certificate> certificate) {}
 
     private final String node;
     private final NodeFolder folder;
@@ -184,7 +189,8 @@ final class GuardedServices implements AutoCloseable {
                 storage.driver(),
                 ReplicaFloors.open(folder.machine().resolve("replica-floors")),
                 network.sender(),
-                new Peers(this::nodes, () -> log.state().get().guests().values(), network.routes(), PATIENCE, 0),
+                new Peers(this::nodes, () -> log.state().get().guests().values(), network.routes(), network.mirrorRoutes(), PATIENCE, 0),
+                new MirrorProcess(new MirrorLaunch(folder.run(), LIFE, network.certificate(), process -> guard.addHelper(process).orThrow())),
                 () -> nodes().stream()
                         .map(NodeState::name)
                         .filter(other -> !other.equals(node))

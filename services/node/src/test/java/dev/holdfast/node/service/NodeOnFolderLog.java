@@ -12,11 +12,13 @@ import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.encoding.SchemaIds;
 import dev.holdfast.host.process.Command;
+import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.OpenSslProvider;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.recovery.ReadinessWatch;
 import dev.holdfast.replication.RoutedSender;
 import dev.holdfast.replication.RunAncestors;
+import dev.holdfast.replication.datapath.MirrorRoute;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Route;
@@ -63,15 +65,18 @@ final class NodeOnFolderLog {
         long began = System.nanoTime();
         GuardedServices.Log log = new GuardedServices.Log(
                 records::state, records.producer(), () -> Duration.ofNanos(System.nanoTime() - began));
-        Optional<PeerTls> tls = Optional.of(shared.resolve("secrets-" + node))
+        Optional<Credentials.Certificate> certificate = Optional.of(shared.resolve("secrets-" + node))
                 .filter(Files::exists)
-                .map(secrets -> new PeerTls(new NodeSecrets(secrets).of(ServiceName.REPLICATION)));
+                .map(secrets -> (Credentials.Certificate) new NodeSecrets(secrets).of(ServiceName.REPLICATION));
+        Optional<PeerTls> tls = certificate.map(PeerTls::new);
         tls.ifPresent(_ -> OpenSslProvider.install());
         Duration limit = GuardedServices.PATIENCE;
         Function<String, Route> routes = other -> {
             Route plain = new TcpRoute(addresses.get(other));
             return tls.isPresent() ? new TlsRoute(plain, tls.get(), other, limit) : plain;
         };
+        Function<String, MirrorRoute> mirrorRoutes = other -> new MirrorRoute(
+                addresses.get(other).getHostString(), null, addresses.get(other).getPort(), null, tls.isPresent(), limit);
         RoutedSender sender = new RoutedSender(
                 node,
                 GuardedServices.LIFE,
@@ -90,7 +95,7 @@ final class NodeOnFolderLog {
                         folder,
                         storage,
                         log,
-                        new GuardedServices.Network(addresses.get(node), admission, sender, routes));
+                        new GuardedServices.Network(addresses.get(node), admission, sender, routes, mirrorRoutes, certificate));
                 ReadinessWatch _ = services.watchReadiness()) {
             while (Files.notExists(shared.resolve("end")) && Files.exists(shared)) {
                 for (Decision decision : records.read()) {

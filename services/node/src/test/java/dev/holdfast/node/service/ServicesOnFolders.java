@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -45,7 +46,9 @@ final class ServicesOnFolders implements AutoCloseable {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Admission.ANYONE,
                         (_, _, _, _) -> new SnapshotSender.Sent.Arrived(0),
-                        _ -> null));
+                        _ -> null,
+ _ -> null,
+ Optional.empty()));
     }
 
     void give(GuestOrder order) {

@@ -10,6 +10,7 @@ import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.qemu.monitor.DirtyBitmaps;
 import dev.holdfast.qemu.monitor.MigrationMonitor;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.replication.datapath.DataPath;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.mirror.WriteLogReader;
@@ -136,7 +137,7 @@ final class Arrival implements Runnable {
     }
 
     private void prepare() throws IOException {
-        MirrorSession session = mirrors.session(hello.volume(), hello.epoch());
+        DataPath.Session session = mirrors.session(hello.volume(), hello.epoch());
         Snapshot base = node.driver()
                 .find(hello.volume(), hello.snapshot())
                 .orElseThrow(() -> new IOException("its snapshot has not arrived; see 'replicas'"))
@@ -147,11 +148,11 @@ final class Arrival implements Runnable {
         twin = mirrors.twin(hello.guest(), hello.volume(), epoch, base);
         node.driver().promote(hello.volume(), new LiveOrigin(epoch, hello.targetIncarnation(), base.id()));
         twin.differsIn(Map.of());
-        WriteLogReader log = node.store(hello.volume()).reader(session.request().number(), base);
+        WriteLogReader log = node.store(hello.volume()).reader(session.generation(), base);
         for (int round = 1; twin.catchUp(log) > SHORT_ROUND && round < MOST_ROUNDS; round++) {
             LOG.debug("{} has written more meanwhile", hello.guest());
         }
-        session.feed(twin, log);
+        twin.follow(mirrors.process().feed(session), log);
     }
 
     private void load(LocalMachine machine) throws IOException {

@@ -18,6 +18,7 @@ import dev.holdfast.qemu.monitor.MigrationMonitor;
 import dev.holdfast.qemu.monitor.MigrationPause;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QemuMessage;
+import dev.holdfast.replication.datapath.DataPath;
 import dev.holdfast.replication.transfer.Tunnel;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,14 +77,14 @@ final class Departure {
     private Future<?> task;
 
     private boolean hasTurn;
-    private MirrorLink link;
+    private Future<Map<String, BitSet>> settled;
     private Map<Path, String> otherFiles;
     private SnapshotOrder last;
     private MigrationChannel channel;
     private MigrationMonitor qemu;
     private ServerSocketChannel memory;
     private TwinVolume twin;
-    private MirrorSession back;
+    private DataPath.Session back;
     private Duration sendingSince;
     private long sentBytes;
 
@@ -215,7 +217,7 @@ final class Departure {
     }
 
     private void takeLastSnapshot() throws IOException {
-        link = mirror.linkTo(target().node(), state.generation());
+        mirror.requireLinkTo(target().node(), state.generation());
         otherFiles = machine.otherFiles();
         last = SnapshotOrder.last(snapshots, target().node());
         task = last.taken();
@@ -284,7 +286,9 @@ final class Departure {
     }
 
     private void settle() throws IOException {
-        task = link.flush();
+        long generation = state.generation();
+        settled = beside(() -> mirror.settle(generation));
+        task = settled;
         // In this order: a machine whose write failed is resumed by recovery.
         if (qemu.hasFailedWrite() || !qemu.awaitEnd().equals("postmigrate")) {
             throw new IOException("QEMU could not send its memory: "
@@ -298,9 +302,10 @@ final class Departure {
     }
 
     private void followTarget() throws IOException {
-        machine.disks().keySet().forEach(file -> link.written().putIfAbsent(file, new BitSet()));
-        twin.differsIn(link.written());
-        back.feed(twin, null);
+        Map<String, BitSet> written = new HashMap<>(settled.resultNow());
+        machine.disks().keySet().forEach(file -> written.putIfAbsent(file, new BitSet()));
+        twin.differsIn(written);
+        twin.follow(mirrors.process().feed(back), null);
     }
 
     private void hangUp() {

@@ -1,5 +1,6 @@
 package dev.holdfast.replication.mirror;
 
+import dev.holdfast.replication.datapath.FirmwareFiles;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -91,7 +92,7 @@ record LocalMachine(
             FileChannel.open(live.resolve(disk), StandardOpenOption.READ, StandardOpenOption.WRITE)
                     .close();
         }
-        new FirmwareFiles(live, start.spec().machine()).sendChanges(_ -> {});
+        FirmwareFiles.requireReadable(live, start.spec().machine());
     }
 
     MonitorDialog monitor() throws IOException {

@@ -16,13 +16,16 @@ import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.client.WritePause;
-import dev.holdfast.replication.transfer.Tunnel;
+import dev.holdfast.replication.datapath.DataPath;
+import dev.holdfast.replication.datapath.RelayStatus;
 import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -37,6 +40,7 @@ final class MachineMirror {
     private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(10);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final String PROCESS_ENDED = "the mirror process of its own node has ended";
 
     private final MirrorNode node;
     private final Mirrors mirrors;
@@ -53,7 +57,7 @@ final class MachineMirror {
     private volatile boolean closed;
     /** Whether the volume here is damaged, by this node's own check or by the log. */
     private volatile boolean isDamaged;
-    /** Why the last link could not be made. */
+    /** Why the last link could not be made; null if it was. */
     private String connectFailure;
     /** The last snapshot that was asked for since the link was made; null for none. */
     private SnapshotOrder snapshotOrder;
@@ -67,7 +71,7 @@ final class MachineMirror {
         this.mirrors = mirrors;
         this.machine = machine;
         this.snapshots = snapshots;
-        this.disks = new RelayedDisks(machine);
+        this.disks = new RelayedDisks(machine, mirrors.process());
         this.writePause = new WritePause(new PauseLog(
                 node.runFolder().get(), machine.start().guest(), machine.start().epoch()));
         this.duty = MirrorDuty.of(machine.runner(), machine.start().incoming());
@@ -87,15 +91,13 @@ final class MachineMirror {
         while (!closed && writesWait()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        MirrorLink link = disks.link();
-        if (link != null) {
-            link.cut(sequence);
+        if (disks.cut(sequence)) {
             machine.drain();
         }
     }
 
     /** A wait for a damaged volume does not count: only a restart from the mirror ends that. */
-    private boolean writesWait() {
+    private boolean writesWait() throws IOException {
         return !isDamaged && disks.holdWrites();
     }
 
@@ -107,12 +109,16 @@ final class MachineMirror {
         if (closed) {
             return;
         }
-        if (writesWait() || isHeldByMigration()) {
-            writePause.begin();
-        } else if (disks.isServing() && !isDamaged) {
-            writePause.putOff();
-        } else {
-            writePause.end();
+        try {
+            if (writesWait() || isHeldByMigration()) {
+                writePause.begin();
+            } else if (isRelaying() && !isDamaged) {
+                writePause.putOff();
+            } else {
+                writePause.end();
+            }
+        } catch (IOException failed) {
+            LOG.debug("the mirror process does not answer: {}", failed.toString());
         }
     }
 
@@ -124,9 +130,9 @@ final class MachineMirror {
         return departure != null && !departure.isOver();
     }
 
-    /** Whether the machine's writes would wait if this process ended. */
-    boolean isRelaying() {
-        return disks.isServing();
+    /** Whether the machine's writes would wait if the mirror process ended. */
+    boolean isRelaying() throws IOException {
+        return disks.status().isPresent();
     }
 
     private void run() {
@@ -140,11 +146,8 @@ final class MachineMirror {
             LockSupport.parkNanos(pause.toNanos());
         }
         synchronized (this) {
-            try (disks) {
-                MirrorLink link = disks.link();
-                if (link != null) {
-                    link.fail("its run is over");
-                }
+            try {
+                disks.close();
             } catch (IOException failed) {
                 LOG.debug("its relay is closed: {}", failed.toString());
             }
@@ -165,6 +168,10 @@ final class MachineMirror {
             apply(Mirroring.decide(duty, checked, node.clock().get()));
         } else {
             apply(step);
+        }
+        if (duty.state() instanceof MirrorState.Alone && disks.mayBeAttached() && !closed) {
+            // The mirror process may have ended.
+            disks.listen();
         }
         boolean isDamagedByLog = guest != null && guest.isDamagedOn(node.name());
         isDamaged = foundDamage != null || isDamagedByLog;
@@ -195,17 +202,21 @@ final class MachineMirror {
     }
 
     /** Asks QEMU nothing, since writes may be waiting (rule M9). */
-    private MirrorFacts facts(GuestState guest) {
+    private MirrorFacts facts(GuestState guest) throws IOException {
         boolean canMirror = duty.lastReport() != null || isReadyForFirstReport();
-        MirrorLink link = disks.link();
+        Optional<RelayStatus> relay = disks.status();
+        List<RelayStatus.Link> links = relay.map(RelayStatus::links).orElse(List.of());
+        boolean isVolumeSuspect = foundDamage != null || links.stream().anyMatch(RelayStatus.Link::holdsFlushes);
         return new MirrorFacts(
                 guest,
                 others(),
                 new MirrorFacts.Here(node.isLogSilent().getAsBoolean(), mirrors.isRestarting()),
                 new MirrorFacts.Machine(
-                        canMirror, disks.mayBeAttached(), guest != null && disksChange(guest), isRecovered),
-                isVolumeSuspect(link) ? checkVolume() : MirrorFacts.Volume.UNCHECKED,
-                link == null ? MirrorFacts.LinkStatus.failed(connectFailure) : statusOf(link),
+                        canMirror, disks.mayBeAttached(), guest != null && disksChange(guest, relay), isRecovered),
+                isVolumeSuspect ? checkVolume() : MirrorFacts.Volume.UNCHECKED,
+                statusOf(duty.state().presentLink(), relay),
+                statusOf(duty.state().nextLink(), relay),
+                links.stream().map(link -> link.target().link()).toList(),
                 handoverFacts());
     }
 
@@ -213,11 +224,6 @@ final class MachineMirror {
     private boolean isReadyForFirstReport() {
         Mirror sample = new Mirror(0, 0, Mirror.Stage.OFF, null, null, null, 0);
         return Files.exists(machine.sockets().mirror()) && node.carries().test(report(sample));
-    }
-
-    private boolean isVolumeSuspect(MirrorLink link) {
-        boolean isFirmwareUnreadable = link != null && link.holdsFlushes();
-        return foundDamage != null || isFirmwareUnreadable;
     }
 
     private MirrorFacts.Handover handoverFacts() {
@@ -242,25 +248,37 @@ final class MachineMirror {
     }
 
     /** A disk that cannot be measured has not changed. It is damaged, and the check of the volume says so. */
-    private boolean disksChange(GuestState guest) {
+    private boolean disksChange(GuestState guest, Optional<RelayStatus> relay) {
         try {
-            return disks.haveChanged() || machine.hasToGrow(guest.spec());
+            return relay.isPresent() && disks.haveChanged(relay.get()) || machine.hasToGrow(guest.spec());
         } catch (IOException unreadable) {
             return false;
         }
     }
 
-    private MirrorFacts.LinkStatus statusOf(MirrorLink link) {
-        Optional<Snapshot> base = duty.state()
-                .openLink()
-                .flatMap(open -> snapshots.arrived(open.node()))
-                .filter(link::completes);
+    private MirrorFacts.LinkStatus statusOf(Optional<MirrorState.Link> wanted, Optional<RelayStatus> relay) throws IOException {
+        RelayStatus.Link link = wanted.flatMap(each -> relay.flatMap(status -> status.link(each.generation()))).orElse(null);
+        if (link == null) {
+            return MirrorFacts.LinkStatus.failed(relay.isEmpty() && connectFailure == null ? PROCESS_ENDED : String.valueOf(connectFailure));
+        }
+        Optional<Snapshot> base = snapshots.arrived(link.target().node()).filter(link.cuts()::complete);
         return new MirrorFacts.LinkStatus(
-                link.failure().orElse(null),
+                failureOf(link),
                 link.isLeaving(),
                 base.orElse(null),
-                base.map(link::bytesAfter).orElse(0L),
+                base.map(link.cuts()::bytesAfter).orElse(0L),
                 snapshotOrder == null ? Delivery.NOT_ASKED : snapshotOrder.delivery());
+    }
+
+    /** Null while it works. Fails a link whose answer is overdue, unless that would release no write at present (rule M2). */
+    private String failureOf(RelayStatus.Link link) throws IOException {
+        boolean mustKeepWaiting = duty.state().binds(link.target().link()) && node.isLogSilent().getAsBoolean();
+        if (link.failure() != null || !link.isOverdue() || mustKeepWaiting) {
+            return link.failure();
+        }
+        String why = "no answer for " + RelayStatus.CONFIRM_TIMEOUT.toSeconds() + " s";
+        disks.fail(link.target().generation(), why);
+        return why;
     }
 
     private MirrorFacts.Role role() {
@@ -302,7 +320,9 @@ final class MachineMirror {
     private void carryOut(MirrorAction action) throws IOException {
         switch (action) {
             case MirrorAction.CheckVolume _ -> checkVolume();
-            case MirrorAction.Connect connect -> connect(connect);
+            case MirrorAction.Connect connect -> connect(connect.link(), true, connect.withFirmware());
+            case MirrorAction.ConnectNext(MirrorState.Link link) -> connect(link, false, true);
+            case MirrorAction.Disconnect(MirrorState.Link link) -> disks.release(link.generation());
             case MirrorAction.Report(Mirror mirror) -> {
                 if (!closed) {
                     node.reports().accept(report(mirror));
@@ -313,7 +333,9 @@ final class MachineMirror {
             case MirrorAction.Release _ -> disks.release();
             case MirrorAction.Detach _ -> disks.detach();
             case MirrorAction.Recover _ -> {
-                disks.listen();
+                if (!(duty.state() instanceof MirrorState.Adopting)) {
+                    disks.listen();
+                }
                 Departure.stay(machine);
                 Arrival.finishFor(machine);
                 isRecovered = true;
@@ -336,22 +358,20 @@ final class MachineMirror {
         }
     }
 
-    private void connect(MirrorAction.Connect order) {
-        MirrorState.Link to = order.link();
+    private void connect(MirrorState.Link to, boolean attaches, boolean withFirmware) throws IOException {
         snapshotOrder = null;
+        connectFailure = null;
         try {
-            disks.attach();
-            Tunnel tunnel = node.peers()
-                    .open(machine.start(), to.node(), to.incarnation(), "", Tunnel.Kind.MIRROR, to.generation());
-            disks.sendTo(new MirrorLink(
-                    tunnel,
-                    () -> LockSupport.unpark(thread),
-                    () -> duty.state().isBound() && node.isLogSilent().getAsBoolean()));
-            if (order.withFirmware()) {
-                includeFirmware();
+            if (attaches) {
+                disks.attach();
+            }
+            disks.connect(to, node.peers().mirrorRoutes().apply(to.node()));
+            if (withFirmware) {
+                disks.includeFirmware(to.generation());
             }
         } catch (IOException | RuntimeException failed) {
             connectFailure = String.valueOf(MirrorNode.reason(failed));
+            disks.release(to.generation());
         }
     }
 
@@ -361,10 +381,10 @@ final class MachineMirror {
     }
 
     /** Adds the firmware's files to what is mirrored. Call it only when the machine runs on this node. */
-    synchronized void includeFirmware() {
-        disks.link()
-                .include(
-                        new FirmwareFiles(machine.live(), machine.start().spec().machine()));
+    synchronized void includeFirmware() throws IOException {
+        if (duty.state().presentLink().isPresent()) {
+            disks.includeFirmware(duty.state().presentLink().get().generation());
+        }
     }
 
     /** Links the paused target of a live migration to its source: {@link Mirroring#awaitArrival}. */
@@ -375,7 +395,7 @@ final class MachineMirror {
             throw new IOException("it is given up");
         }
         apply(step.get());
-        if (disks.link() == null) {
+        if (connectFailure != null) {
             throw new IOException(connectFailure);
         }
     }
@@ -398,8 +418,7 @@ final class MachineMirror {
 
     /** Gives the machine to the target for good: {@link Mirroring#handOver}. */
     synchronized void handOver(String target, long generation) throws IOException {
-        MirrorLink link = disks.link();
-        boolean linkWorks = !closed && link != null && link.failure().isEmpty();
+        boolean linkWorks = !closed && statusOf(duty.state().presentLink(), disks.status()).failure() == null;
         Optional<Mirroring.Step> step = Mirroring.handOver(duty, target, generation, linkWorks);
         if (step.isEmpty()) {
             throw new IOException("its disks no longer reach " + target);
@@ -413,12 +432,15 @@ final class MachineMirror {
         return duty.generationTo(target);
     }
 
-    /** The link of that generation. */
-    synchronized MirrorLink linkTo(String target, long generation) throws IOException {
+    void requireLinkTo(String target, long generation) throws IOException {
         if (duty.generationTo(target) != generation) {
             throw new IOException("its disks no longer reach " + target);
         }
-        return disks.link();
+    }
+
+    /** See {@link DataPath#settle}. */
+    Map<String, BitSet> settle(long generation) throws IOException {
+        return disks.settle(generation);
     }
 
     boolean isClosed() {

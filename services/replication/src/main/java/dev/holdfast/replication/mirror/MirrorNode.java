@@ -6,17 +6,12 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.MigrationReport.Outcome;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.qemu.monitor.MachineSockets;
+import dev.holdfast.replication.datapath.ControlChannel;
 import dev.holdfast.storage.mirror.MirrorStore;
-import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.VolumeDriver;
-import java.io.EOFException;
-import java.net.SocketException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -64,11 +59,6 @@ public record MirrorNode(
 
     /** For people. */
     static String reason(Exception failed) {
-        return switch (failed) {
-            case ExecutionException _, CompletionException _
-            when failed.getCause() instanceof Exception cause -> reason(cause);
-            case EOFException _, SocketException _, ClosedChannelException _ -> "the connection ended";
-            default -> Failure.describe(failed);
-        };
+        return ControlChannel.reason(failed);
     }
 }

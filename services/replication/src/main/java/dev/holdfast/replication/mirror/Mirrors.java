@@ -1,15 +1,23 @@
 package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.replication.datapath.DataPath;
+import dev.holdfast.replication.datapath.IncomingMirror;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
+import dev.holdfast.replication.transport.Connection;
+import dev.holdfast.replication.transport.TcpConnection;
+import dev.holdfast.storage.mirror.WriteLogPlace;
 import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,25 +29,27 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The mirrors and live migrations of one incarnation of a node, at either end. The maps' keys are storage names. */
 public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
-    /** Mirrors get at most half of the connections that a node accepts. */
+    /** Of the mirrors that a node holds for others. */
     private static final int MOST_SESSIONS = 32;
 
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+    /** For the owners to move their mirrors elsewhere, and to have the end recorded if that fails. */
+    private static final Duration LEAVE_TIMEOUT = Mirroring.SUCCESSOR_TIMEOUT.plusSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Long, because the target of a live migration may be in the middle of copying a whole disk. */
     private static final Duration ARRIVAL_END_TIMEOUT = Duration.ofHours(1);
 
     private final MirrorNode node;
+    private final MirrorProcess process;
+    /** The relays that an earlier process of the service has left, until the log shows whether their runs go on. */
+    private final Set<DataPath.Run> inherited;
     private final Map<String, MachineMirror> owned = new ConcurrentHashMap<>();
-    private final Set<MirrorSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<String, Arrival> arrivals = new ConcurrentHashMap<>();
     private final Map<String, TwinVolume> twins = new ConcurrentHashMap<>();
     /** Whether a volume may have write logs here. Without an entry, as after a restart, its folder is checked. */
@@ -51,9 +61,18 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
             Thread.ofPlatform().daemon().name("old-mirrors").factory());
     private volatile boolean leaving;
     private volatile boolean restarting;
+    private volatile boolean hasBegun;
 
-    public Mirrors(MirrorNode node) {
+    public Mirrors(MirrorNode node, MirrorProcess process) throws IOException {
         this.node = node;
+        this.process = process;
+        this.inherited = new HashSet<>(process.overview().relays());
+    }
+
+    /** Until this, a service that fails to start leaves the mirror process to the next one. */
+    public void begin() {
+        hasBegun = true;
+        timer.scheduleWithFixedDelay(this::tendProcess, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(this::tidy, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(() -> owned.values().forEach(MachineMirror::notePause), 1, 1, TimeUnit.SECONDS);
     }
@@ -69,6 +88,15 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         LocalMachine machine =
                 new LocalMachine(start, node.driver().livePath(volume), node.sockets(start.guest()), address, isThere);
         owned.put(volume, new MachineMirror(node, this, machine, snapshots));
+    }
+
+    MirrorProcess process() {
+        return process;
+    }
+
+    @Override
+    public Optional<Connection> handOver(TcpConnection arrived) throws IOException {
+        return leaving ? Optional.empty() : IncomingMirror.handOver(arrived, process);
     }
 
     @Override
@@ -91,17 +119,17 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
                 arrivals.remove(volume);
             };
         }
-        if (sessions.size() >= MOST_SESSIONS) {
+        if (sessions().size() >= MOST_SESSIONS) {
             throw new IOException("it holds " + MOST_SESSIONS + " mirrors, which is the limit");
         }
-        MirrorSession session = new MirrorSession(request, tunnel, node.store(volume));
-        tunnel.waitWhile(node.isLogSilent());
-        sessions.add(session);
+        DataPath.Session session = new DataPath.Session(volume, request.hello().epoch(), request.number());
+        WriteLogPlace place = node.store(volume).prepare(session.epoch(), session.generation());
         mayHaveLogs.remove(volume);
-        return () -> {
-            session.run();
-            sessions.remove(session);
-        };
+        return IncomingMirror.begin(tunnel, session, place, process);
+    }
+
+    private Set<DataPath.Session> sessions() throws IOException {
+        return process.overview().silence().keySet();
     }
 
     private void onRepeatedHandover(Tunnel.Request request) throws IOException {
@@ -137,13 +165,8 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     /** Rule M8: ends all that could write to the volume, or to a log of a run before that epoch. False if something lives on. */
     public boolean endBefore(String volume, long epoch, Duration within) {
         try {
-            for (MirrorSession session : sessionsOf(volume)
-                    .filter(each -> each.request().hello().epoch() < epoch)
-                    .toList()) {
-                session.cut();
-                if (!session.awaitEnd(within)) {
-                    return false;
-                }
+            if (!endSessionsBefore(volume, epoch, within)) {
+                return false;
             }
             Arrival arrival = arrivals.get(volume);
             if (arrival != null && !arrival.end(ARRIVAL_END_TIMEOUT)) {
@@ -157,27 +180,44 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         }
     }
 
-    /** The node stops in order. Its mirrors work on until their owners have recorded their end, so no write waits. */
+    private boolean endSessionsBefore(String volume, long epoch, Duration within) {
+        try {
+            return process.present().endSessionsBefore(volume, epoch, within);
+        } catch (IOException failed) {
+            return failed instanceof MirrorProcess.Gone;
+        }
+    }
+
+    /** The node stops in order. Its mirrors work on until their owners have others, or have recorded their end. So no write waits. */
     public void leave() throws InterruptedException {
         leaving = true;
-        sessions.forEach(MirrorSession::leave);
         long end = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
-        for (MirrorSession session : sessions) {
-            session.awaitEnd(Duration.ofNanos(end - System.nanoTime()));
+        try {
+            process.present().leave();
+            while ((!sessions().isEmpty() || restarting && isRelaying()) && System.nanoTime() - end < 0) {
+                Thread.sleep(POLL_INTERVAL);
+            }
+        } catch (IOException gone) {
+            LOG.debug("no mirror is left: {}", gone.toString());
         }
     }
 
     /**
-     * The process ends in order, and its machines run on. They give up their mirrors and the relay too, so no write waits for the
-     * next process.
+     * The process ends in order, and its machines run on. They give up their mirrors and the relay too, because the mirror process
+     * ends as well: the next one may be of another release.
      */
     public void leaveForRestart() throws InterruptedException {
-        long end = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
         restarting = true;
         leave();
-        while (owned.values().stream().anyMatch(MachineMirror::isRelaying) && System.nanoTime() - end < 0) {
-            Thread.sleep(POLL_INTERVAL);
+    }
+
+    private boolean isRelaying() throws IOException {
+        for (MachineMirror mirror : owned.values()) {
+            if (mirror.isRelaying()) {
+                return true;
+            }
         }
+        return false;
     }
 
     boolean isRestarting() {
@@ -199,15 +239,11 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     }
 
     /** The newest session of that run. */
-    MirrorSession session(String volume, long epoch) throws IOException {
-        return sessionsOf(volume)
-                .filter(each -> each.request().hello().epoch() == epoch)
-                .max(Comparator.comparingLong(each -> each.request().number()))
+    DataPath.Session session(String volume, long epoch) throws IOException {
+        return sessions().stream()
+                .filter(each -> each.volume().equals(volume) && each.epoch() == epoch)
+                .max(Comparator.comparingLong(DataPath.Session::generation))
                 .orElseThrow(() -> new IOException("the connection for its disks has ended"));
-    }
-
-    private Stream<MirrorSession> sessionsOf(String volume) {
-        return sessions.stream().filter(each -> each.request().hello().volume().equals(volume));
     }
 
     TwinVolume twin(String guest, String volume, long epoch, Snapshot base) throws IOException {
@@ -236,8 +272,40 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         }
     }
 
-    private List<Long> openGenerations(String volume) {
-        return sessionsOf(volume).map(each -> each.request().number()).toList();
+    private List<Long> openGenerations(String volume) throws IOException {
+        return sessions().stream()
+                .filter(each -> each.volume().equals(volume))
+                .map(DataPath.Session::generation)
+                .toList();
+    }
+
+    /** Ends what nobody needs in the mirror process, once a second: it decides nothing itself. */
+    private void tendProcess() {
+        try {
+            for (var session : process.overview().silence().entrySet()) {
+                if (session.getValue().compareTo(Tunnel.SILENCE_LIMIT) > 0 && !node.isLogSilent().getAsBoolean()) {
+                    process.present().endSession(session.getKey());
+                }
+            }
+            if (!inherited.isEmpty() && !node.peers().nodes().get().isEmpty()) {
+                closeEndedRuns();
+            }
+            process.endIfUnused();
+        } catch (IOException | RuntimeException failed) {
+            LOG.warn("the mirror process: {}", Failure.describe(failed));
+        }
+    }
+
+    private void closeEndedRuns() throws IOException {
+        List<DataPath.Run> ended = inherited.stream()
+                .filter(run -> node.known().apply(run.guest()).stream()
+                        .flatMap(guest -> guest.runners().stream())
+                        .noneMatch(runner -> runner.epoch() == run.epoch()))
+                .toList();
+        inherited.clear();
+        for (DataPath.Run run : ended) {
+            process.present().close(run);
+        }
     }
 
     /** Closes unused twins and deletes old write logs, once a second. */
@@ -266,7 +334,13 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
         timer.shutdown();
         owned.values().forEach(MachineMirror::close);
         // Sessions end before twins do, or a session could confirm a write that its twin lacks.
-        sessions.forEach(MirrorSession::cut);
+        try {
+            if (hasBegun) {
+                process.close();
+            }
+        } catch (IOException failed) {
+            LOG.warn("{}", failed.getMessage());
+        }
         twins.forEach(this::closeTwin);
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
+import dev.holdfast.replication.datapath.MirrorRoute;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.replication.transport.Route;
@@ -24,6 +25,7 @@ public record Peers(
         Supplier<Collection<NodeState>> nodes,
         Supplier<Collection<GuestState>> guests,
         Function<String, Route> routes,
+        Function<String, MirrorRoute> mirrorRoutes,
         Duration connectLimit,
         long bytesPerSecond) {
     Tunnel open(StartGuest run, String node, Incarnation incarnation, String snapshot, Tunnel.Kind kind, long number)

@@ -1,6 +1,8 @@
 package dev.holdfast.replication.mirror;
 
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.replication.datapath.ControlChannel;
+import dev.holdfast.replication.datapath.TwinFeed;
 import dev.holdfast.storage.mirror.Change;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.mirror.VolumeWriter;
@@ -54,16 +56,33 @@ final class TwinVolume {
         return bytes;
     }
 
-    synchronized void apply(Change change) throws IOException {
-        if (!isClosed) {
-            writer.apply(change);
+    /**
+     * Applies each further change of a session. Those wait meanwhile.
+     *
+     * @param rest what the volume lacks of the session's log; null for nothing
+     */
+    void follow(ControlChannel feed, WriteLogReader rest) throws IOException {
+        TwinFeed.Twin taker = _ -> false;
+        try {
+            if (rest != null) {
+                catchUp(rest);
+            }
+            taker = this::take;
+        } finally {
+            TwinFeed.Twin chosen = taker;
+            Thread.ofPlatform().daemon().name("twin").start(() -> TwinFeed.apply(feed, chosen));
         }
     }
 
-    synchronized void sync() throws IOException {
-        if (!isClosed) {
+    private synchronized boolean take(Change change) throws IOException {
+        if (isClosed) {
+            return false;
+        }
+        writer.apply(change);
+        if (change.kind() == Change.Kind.FLUSH) {
             writer.sync();
         }
+        return true;
     }
 
     /** The machine here takes it. Returns where it differs from its snapshot. */

@@ -4,8 +4,9 @@
  * {@code core.migration}.
  *
  * <pre>
- * owner:  QEMU - DiskRelay - MirrorLink ===== MirrorSession - WriteLog, and during a live migration TwinVolume
- *                MachineMirror - Departure ===== Arrival - QEMU
+ * node:            MachineMirror - RelayedDisks                  Mirrors, and during a live migration TwinVolume
+ * mirror process:           QEMU - Relay - MirrorLink ===== MirrorSession - WriteLog
+ * node:            MachineMirror - Departure          ===== Arrival - QEMU
  * </pre>
  */
 package dev.holdfast.replication.mirror;

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -49,13 +50,15 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
 
     private final Config config;
     private final Function<Connection, Receiver> receivers;
+    private final Tunnel.Taker tunnels;
     private final Consumer<ReceiveEvent> events;
     private final ServerSocket listening;
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
-    private ReplicaServer(Config config, Function<Connection, Receiver> receivers, Consumer<ReceiveEvent> events)
+    private ReplicaServer(Config config, Function<Connection, Receiver> receivers, Tunnel.Taker tunnels, Consumer<ReceiveEvent> events)
             throws IOException {
+        this.tunnels = tunnels;
         this.config = config;
         this.receivers = receivers;
         this.events = events;
@@ -92,7 +95,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
             throws IOException {
         NewerReplica newer = new NewerReplica(driver);
         ReplicaServer server = new ReplicaServer(
-                config, from -> new Receiver(config, driver, newer, floors, receives, tunnels, events, from), events);
+                config, from -> new Receiver(config, driver, newer, floors, receives, tunnels, events, from), tunnels, events);
         // Not a virtual one: once in some hundred closes, JDK 25 then leaves the socket open to connections nobody takes.
         Thread.ofPlatform().daemon().name("replica-server").start(server::accept);
         return server;
@@ -130,7 +133,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
         boolean room = free.tryAcquire();
         // Not a virtual one: it writes to a command or a disk, and would need another thread for each write.
         Thread.ofPlatform().daemon().name("receive").start(() -> {
-            try (connection; Connection accepted = config.admission().accept(connection)) {
+            try (connection; Connection accepted = open(connection, room)) {
                 receivers.apply(accepted).run(room);
             } catch (IOException noHandshake) {
                 events.accept(new ReceiveEvent.Refused(
@@ -142,6 +145,11 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
                 }
             }
         });
+    }
+
+    private Connection open(Connection arrived, boolean room) throws IOException {
+        Optional<Connection> handed = room && arrived instanceof TcpConnection tcp ? tunnels.handOver(tcp) : Optional.empty();
+        return handed.isPresent() ? handed.get() : config.admission().accept(arrived);
     }
 
     /** Stops listening and cuts every connection. Receives end on their own soon after. */

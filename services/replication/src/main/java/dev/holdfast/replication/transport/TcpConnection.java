@@ -1,20 +1,27 @@
 package dev.holdfast.replication.transport;
 
+import dev.holdfast.host.socket.NativeSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Arrays;
 
 /** A connected socket. */
 public final class TcpConnection implements Connection {
 
+    private static final int MOST_PEEKED = 2048;
+
     private final Socket socket;
-    private final InputStream input;
+    private final PushbackInputStream input;
     private final OutputStream output;
 
     private TcpConnection(Socket socket) throws IOException {
         this.socket = socket;
-        this.input = socket.getInputStream();
+        this.input = new PushbackInputStream(socket.getInputStream(), MOST_PEEKED);
         this.output = socket.getOutputStream();
         socket.setTcpNoDelay(true);
     }
@@ -22,6 +29,26 @@ public final class TcpConnection implements Connection {
     /** @param socket connected; from now on closed by the connection */
     public static Connection of(Socket socket) throws IOException {
         return new TcpConnection(socket);
+    }
+
+    /** The bytes that arrive first, which stay to be read. None if nothing arrives in time. */
+    public byte[] peek(Duration within) throws IOException {
+        byte[] first = new byte[MOST_PEEKED];
+        socket.setSoTimeout(Math.toIntExact(within.toMillis()));
+        try {
+            int length = Math.max(0, input.read(first));
+            input.unread(first, 0, length);
+            return Arrays.copyOf(first, length);
+        } catch (SocketTimeoutException silent) {
+            return new byte[0];
+        } finally {
+            socket.setSoTimeout(0);
+        }
+    }
+
+    /** Gives it to the process at the other end of that socket, without what was peeked. It is closed here. */
+    public void handOverThrough(NativeSocket unix) throws IOException {
+        unix.handOver(socket);
     }
 
     @Override

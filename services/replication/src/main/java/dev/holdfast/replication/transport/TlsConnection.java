@@ -55,6 +55,11 @@ public final class TlsConnection implements Connection {
         return new TlsConnection(carrier, below, tls.accept(below, within));
     }
 
+    /** Whether these first bytes of a connection are those of TLS. */
+    public static boolean begins(byte[] first) {
+        return first.length > 0 && first[0] == HANDSHAKE;
+    }
+
     @Override
     public Optional<String> provenNode() {
         return PeerTls.peerOf(socket).filter(peer -> peer.service().equals(SERVICE)).map(NodeCertificate::node);

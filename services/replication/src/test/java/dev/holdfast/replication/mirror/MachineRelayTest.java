@@ -11,21 +11,28 @@ import dev.holdfast.core.guest.MachineDisk;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.mirror.MirrorState;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.relay.RelayStandIns;
+import dev.holdfast.guard.supervisor.PidFile;
 import dev.holdfast.host.file.AtomicFile;
+import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.qemu.command.Disks;
 import dev.holdfast.qemu.command.QemuProgram;
 import dev.holdfast.qemu.command.Tpm;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
 import dev.holdfast.qemu.monitor.QemuMessage;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
+import dev.holdfast.replication.datapath.MirrorRoute;
+import dev.holdfast.replication.datapath.RelayStatus;
 import dev.holdfast.replication.transfer.InFlightReceives;
 import dev.holdfast.replication.transfer.ReplicaServer;
-import dev.holdfast.replication.transfer.Tunnel;
-import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.mirror.MirrorStore;
 import java.io.IOException;
@@ -47,6 +54,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
@@ -58,7 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The disk of a real QEMU, which is told what to write, and its mirror on a second store. */
+/** The disk of a real QEMU, which is told what to write, and its mirror on a second store, through two real mirror processes. */
 @Tag("long")
 class MachineRelayTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -78,9 +86,8 @@ class MachineRelayTest {
     private ReplicaServer server;
     private LocalMachine machine;
     private RelayedDisks disks;
-    private MirrorLink link;
-    private MirrorSession session;
-    private volatile boolean isLogSilent;
+    private MirrorProcess here;
+    private Mirrors there;
 
     @BeforeEach
     void start() throws Exception {
@@ -124,29 +131,127 @@ class MachineRelayTest {
             Thread.sleep(10);
         }
         monitor = new MonitorDialog(machine.sockets().people(), PATIENCE);
+        there = new Mirrors(node(target, Optional.empty(), _ -> {}), process("b", Store.LIFE));
         server = ReplicaServer.start(
                 new ReplicaServer.Config(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "b", Store.LIFE, PATIENCE),
                 target.driver,
                 target.floors,
                 new InFlightReceives(),
-                (request, tunnel) -> session = new MirrorSession(request, tunnel, store()),
+                there,
                 _ -> {});
-        disks = new RelayedDisks(machine);
+        here = process("a", Store.LIFE);
+        disks = new RelayedDisks(machine, here);
         disks.attach();
-        link = new MirrorLink(connect(1), () -> {}, () -> isLogSilent);
-        link.include(new FirmwareFiles(owner.live(), machine.start().spec().machine()));
-        disks.sendTo(link);
+        connect(1);
+    }
+
+    private MirrorProcess process(String node, Incarnation incarnation) throws IOException {
+        return new MirrorProcess(new MirrorLaunch(runFolder(node), incarnation, Optional.empty(), _ -> {}));
+    }
+
+    private Path runFolder(String node) throws IOException {
+        return Files.createDirectories(folder.resolve("run-" + node));
+    }
+
+    private ProcessIdentity identity(String node) throws IOException {
+        return new PidFile(runFolder(node), PidFile.MIRROR).alive().orElseThrow();
+    }
+
+    private MirrorNode node(Store store, Optional<GuestState> guest, Consumer<ReplicaReport> reports) {
+        Peers peers = new Peers(List::of, List::of, _ -> null, _ -> null, PATIENCE, 0);
+        return new MirrorNode(
+                "b", store.driver, () -> folder, peers, _ -> guest, reports, _ -> true, () -> false, () -> PATIENCE);
     }
 
     @AfterEach
     void end() throws IOException {
         try (MonitorDialog _ = monitor;
                 ReplicaServer _ = server;
-                RelayedDisks _ = disks) {
+                Mirrors _ = there) {
             Optional.ofNullable(qemu)
                     .ifPresent(process -> process.destroyForcibly().onExit().join());
+            for (String node : List.of("a", "b")) {
+                new PidFile(runFolder(node), PidFile.MIRROR).alive().ifPresent(ProcessIdentity::kill);
+            }
         }
+    }
+
+    @Test
+    void theNextServiceAdoptsTheLinkAndTheNextIncarnationEndsIt() throws Exception {
+        server.close();
+        disks = new RelayedDisks(machine, process("a", Store.LIFE));
+        io("write -f -q -P 7 0 4k");
+        assertThat(link(1).failure()).isNull();
+        assertThat(process("b", Store.LIFE).overview().silence()).hasSize(1);
+
+        ProcessIdentity earlier = identity("b");
+        assertThat(process("b", new Incarnation(9, 9)).overview().silence()).isEmpty();
+        assertThat(earlier.isAlive()).isFalse();
+        Future<?> written = waiting(() -> io("write -q -P 8 0 4k"));
+        disks.release();
+        assertThat(written).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void aPromotionEndsASessionThatAnEarlierServiceHasAdmitted() throws Exception {
+        try (Mirrors next = new Mirrors(node(target, Optional.empty(), _ -> {}), process("b", Store.LIFE))) {
+            assertThat(next.endBefore(Store.GUEST, 2, PATIENCE)).isTrue();
+        }
+
+        waiting(() -> io("write -q -P 7 0 4k"));
+        assertThatThrownBy(() -> connect(2)).hasMessageContaining("cut");
+    }
+
+    @Test
+    void withTwoLinksAWriteWaitsForBothAndEitherLogIsWhole() throws Exception {
+        connect(2);
+        Snapshot replica = replicate(1);
+        write(new Random(75));
+        disks.fail(1, "a test");
+        Future<?> written = waiting(() -> io("write -f -q -P 7 0 4k"));
+        disks.release(1);
+        assertThat(written).succeedsWithin(PATIENCE);
+
+        assertReplays(2, replica);
+    }
+
+    @Test
+    void aMirrorThatIsNotRecognisedByItsFirstBytesIsRelayedThroughTheNode() throws Exception {
+        disks.release();
+        server.close();
+        server = ReplicaServer.start(
+                new ReplicaServer.Config(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "b", Store.LIFE, PATIENCE),
+                target.driver,
+                target.floors,
+                new InFlightReceives(),
+                there::take,
+                _ -> {});
+        connect(2);
+        Snapshot replica = replicate(1);
+        write(new Random(76));
+
+        assertReplays(2, replica);
+    }
+
+    private Snapshot replicate(long sequence) throws IOException {
+        disks.cut(sequence);
+        return target.receiveWhole(owner.stream(
+                        Optional.empty(), owner.snapshot(1, sequence).snapshot().id()))
+                .snapshot();
+    }
+
+    private void assertReplays(long generation, Snapshot replica) throws Exception {
+        qemu.destroyForcibly().waitFor();
+        target.promote(2);
+        store().complete(new Mirror(1, generation, Mirror.Stage.IN_SYNC, "b", replica, null, 1), replica, 2);
+        FILES.forEach(file -> assertThat(target.live().resolve(file))
+                .hasSameBinaryContentAs(owner.live().resolve(file)));
+    }
+
+    private RelayStatus.Link link(long generation) throws IOException {
+        return disks.status().orElseThrow().link(generation).orElseThrow();
     }
 
     @Test
@@ -154,7 +259,7 @@ class MachineRelayTest {
         Random random = new Random(34);
         Snapshot replica = null;
         for (int sequence = 1; sequence <= 4; sequence++) {
-            link.cut(sequence);
+            disks.cut(sequence);
             write(random);
             Snapshot taken = owner.snapshot(1, sequence).snapshot();
             if (sequence <= 2) {
@@ -164,27 +269,21 @@ class MachineRelayTest {
             }
             write(random);
         }
-        qemu.destroyForcibly().waitFor();
-
-        target.promote(2);
-        store().complete(new Mirror(1, 1, Mirror.Stage.IN_SYNC, "b", replica, null, 1), replica, 2);
-
-        FILES.forEach(file -> assertThat(target.live().resolve(file))
-                .hasSameBinaryContentAs(owner.live().resolve(file)));
+        assertReplays(1, replica);
         assertThatThrownBy(() -> connect(2)).as("rule M8").hasMessageContaining("replica floor");
     }
 
     @Test
     void withoutItsMirrorAWriteAndTheSnapshotBehindItWaitUntilTheyAreReleased() throws Exception {
         assertThatThrownBy(() -> connect(1)).as("rule M5").isInstanceOf(IOException.class);
-        link.fail("a test");
+        disks.fail(1, "a test");
         io("aio_write -q -P 7 0 4k");
 
         Future<?> drained = waiting(() -> {
             machine.drain();
             return null;
         });
-        link.release();
+        disks.release();
 
         assertThat(drained).succeedsWithin(PATIENCE);
     }
@@ -197,7 +296,7 @@ class MachineRelayTest {
         disks.close();
 
         Future<?> written = waiting(() -> io("write -q -P 7 0 4k"));
-        disks = new RelayedDisks(machine);
+        disks = new RelayedDisks(machine, here);
         disks.listen();
         assertThat(written).succeedsWithin(PATIENCE);
 
@@ -220,7 +319,7 @@ class MachineRelayTest {
             standIns.takeOver();
             Future<?> written = waiting(() -> io("write -f -q -P 7 0 4k"));
             assertThat(disks.holdWrites()).isTrue();
-            disks = new RelayedDisks(machine);
+            disks = new RelayedDisks(machine, here);
 
             disks.listen();
 
@@ -238,7 +337,7 @@ class MachineRelayTest {
     void aMachineThatAnEarlierProcessHandedOverEndsAlthoughItsRelayWasAway() throws Exception {
         io("write -q -P 7 0 4k");
         disks.close();
-        disks = new RelayedDisks(machine);
+        disks = new RelayedDisks(machine, here);
 
         Departure.finishFor(machine, disks);
 
@@ -246,28 +345,17 @@ class MachineRelayTest {
     }
 
     @Test
-    void aSlowMirrorIsKeptWhileTheLogIsSilentAndGivenUpAfterwards() throws Exception {
-        isLogSilent = true;
-        Future<?> written;
-        // It appends nothing while its lock is held.
-        synchronized (session) {
-            written = waiting(() -> io("write -q -P 7 0 4k"));
-            awaitOverdue();
-            assertThat(link.failure()).isEmpty();
-        }
-        assertThat(written).succeedsWithin(PATIENCE);
+    void aSlowMirrorIsKeptUntilTheNodeGivesItUp() throws Exception {
+        NativeCalls.signal(identity("b"), NativeCalls.SIGSTOP);
+        Future<?> written = waiting(() -> io("write -q -P 7 0 4k"));
+        awaitOverdue();
+        assertThat(link(1).failure()).isNull();
 
-        synchronized (session) {
-            written = waiting(() -> io("write -q -P 8 0 4k"));
-            awaitOverdue();
-            isLogSilent = false;
-            assertThat(link.failure()).contains("no answer for 3 s");
-        }
-        link.release();
+        NativeCalls.signal(identity("b"), NativeCalls.SIGCONT);
         assertThat(written).succeedsWithin(PATIENCE);
     }
 
-    private void awaitOverdue() throws InterruptedException {
+    private void awaitOverdue() throws InterruptedException, IOException {
         while (!disks.holdWrites()) {
             Thread.sleep(50);
         }
@@ -275,7 +363,7 @@ class MachineRelayTest {
 
     @Test
     void firmwareThatCannotBeReadHoldsFlushesAndKeepsTheLink() throws Exception {
-        link.cut(1);
+        disks.cut(1);
         Snapshot replica = target.receiveWhole(owner.stream(
                         Optional.empty(), owner.snapshot(1, 1).snapshot().id()))
                 .snapshot();
@@ -284,7 +372,7 @@ class MachineRelayTest {
         Files.createDirectory(variables);
 
         Future<?> flushed = waiting(() -> io("write -f -q -P 7 0 4k"));
-        assertThat(link.failure()).isEmpty();
+        assertThat(link(1).failure()).isNull();
 
         Path mended = Files.writeString(folder.resolve("variables"), "mended".repeat(4000));
         Files.delete(variables);
@@ -311,18 +399,8 @@ class MachineRelayTest {
                 .guests()
                 .get(Store.GUEST);
         BlockingQueue<ReplicaReport> reports = new LinkedBlockingQueue<>();
-        Peers peers = new Peers(List::of, List::of, _ -> null, PATIENCE, 0);
-        MirrorNode node = new MirrorNode(
-                "b",
-                owner.driver,
-                () -> folder,
-                peers,
-                _ -> Optional.of(guest),
-                reports::add,
-                _ -> true,
-                () -> false,
-                () -> PATIENCE);
-        try (Mirrors mirrors = new Mirrors(node)) {
+        MirrorNode node = node(owner, Optional.of(guest), reports::add);
+        try (Mirrors mirrors = new Mirrors(node, here)) {
             MachineMirror mirror = new MachineMirror(node, mirrors, machine, new NoSnapshots());
             try {
                 Future<?> reported = waiting(reports::take);
@@ -419,14 +497,11 @@ class MachineRelayTest {
                 "{\"command-line\":" + MonitorDialog.quoted("qemu-io disk0 \"" + command + "\"") + "}");
     }
 
-    private Tunnel connect(long generation) throws IOException {
-        return new Peers(
-                        List::of,
-                        List::of,
-                        _ -> new TcpRoute(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port())),
-                        PATIENCE,
-                        0)
-                .open(machine.start(), "b", Store.LIFE, "", Tunnel.Kind.MIRROR, generation);
+    private void connect(long generation) throws IOException {
+        disks.connect(
+                new MirrorState.Link("b", Store.LIFE, generation),
+                new MirrorRoute(InetAddress.getLoopbackAddress().getHostAddress(), null, server.port(), null, false, PATIENCE));
+        disks.includeFirmware(generation);
     }
 
     private MirrorStore store() {

@@ -11,6 +11,8 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.mirror.MirrorStore;
@@ -53,7 +55,7 @@ class MirrorsTest {
     }
 
     @Test
-    void oneGoesOnceAReplicaOnItsOwnNodeHoldsItsWrites() {
+    void oneGoesOnceAReplicaOnItsOwnNodeHoldsItsWrites() throws IOException {
         try (Mirrors mirrors = mirrors()) {
             mirrors.tidy();
             assertThat(log).exists();
@@ -70,7 +72,7 @@ class MirrorsTest {
     }
 
     @Test
-    void oneThatIsNeverReplayedMakesRoomForAReplica() {
+    void oneThatIsNeverReplayedMakesRoomForAReplica() throws IOException {
         try (Mirrors mirrors = mirrors()) {
             mirrors.makeRoom(new Hello(
                     Store.GUEST, 1, "a", Store.LIFE, "b", Store.LIFE, "s", List.of(), Optional.empty(), Store.GUEST));
@@ -79,8 +81,8 @@ class MirrorsTest {
         }
     }
 
-    private Mirrors mirrors() {
-        Peers peers = new Peers(List::of, () -> List.of(guest), _ -> null, Duration.ZERO, 0);
+    private Mirrors mirrors() throws IOException {
+        Peers peers = new Peers(List::of, () -> List.of(guest), _ -> null, _ -> null, Duration.ZERO, 0);
         return new Mirrors(new MirrorNode(
                 "b",
                 store.driver,
@@ -90,6 +92,7 @@ class MirrorsTest {
                 _ -> {},
                 _ -> true,
                 () -> false,
-                () -> Duration.ZERO));
+                () -> Duration.ZERO),
+ new MirrorProcess(new MirrorLaunch(folder, Store.LIFE, Optional.empty(), _ -> {})));
     }
 }

@@ -11,6 +11,7 @@ import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.simulator.mutation.Parts.Slip;
+import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.engine.Chance;
 import dev.holdfast.simulator.world.storage.MigrationChannel.Word;
 import java.util.concurrent.CompletableFuture;
@@ -109,7 +110,10 @@ final class Handover {
             case SEND_MEMORY -> sendMemory(run.life.world.now() + chance.millis(1, 800));
             case SETTLE -> settle();
             case HAND_OVER -> handOver();
-            case FOLLOW_TARGET -> run.volume().twinOf = run.slips(Slip.SOURCE_LEFT_BEHIND) ? 0 : target.epoch();
+            case FOLLOW_TARGET -> {
+                run.volume().twinOf = run.slips(Slip.SOURCE_LEFT_BEHIND) ? 0 : target.epoch();
+                run.volume().twinWriter = run.life;
+            }
             case END_MACHINE -> require(run.end(), () -> run.life.world.rule("L2_HANDED_OVER"));
             case SAY_RUN -> channel.say(Word.RUN);
             case HANG_UP -> channel.say(Word.CLOSED);
@@ -143,7 +147,14 @@ final class Handover {
         last = null;
         holdsSnapshots = true;
         mirror.send(
-                () -> Reception.begin(mirror, run.start.guest(), run.duty().run(), to, own.acceptedBy(mirror.target)),
+                () -> {
+                    Life there = mirror.target.life;
+                    if (there != null && there.isAtWork()) {
+                        Reception.begin(mirror, run.start.guest(), run.duty().run(), to, own.acceptedBy(there));
+                    } else {
+                        own.say(Word.CLOSED);
+                    }
+                },
                 () -> {});
         task = () -> own.expect(Word.PREPARED);
     }

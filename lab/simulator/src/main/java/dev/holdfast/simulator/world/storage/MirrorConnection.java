@@ -1,43 +1,81 @@
 package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.mirror.MirrorState;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.ReplicaFloor;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.simulator.invariant.VolumeChange;
 import dev.holdfast.simulator.mutation.Parts;
-import dev.holdfast.simulator.world.Life;
+import dev.holdfast.simulator.world.Machine;
+import dev.holdfast.simulator.world.World;
 import dev.holdfast.simulator.world.engine.Chance;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** One generation of a mirror between two lives. It carries one message at a time, and is silent for ever once one is lost. */
+/**
+ * One generation of a mirror between the mirror processes of two incarnations, which outlive their services. It carries one message at
+ * a time, and is silent for ever once one is lost.
+ */
 final class MirrorConnection {
     private static final long PATIENCE = 3 * Chance.SECOND;
     private static final int STALLS_ONCE_IN = 1000;
 
     private record Message(Runnable there, Runnable confirmed) {}
 
-    final Life target;
+    final MirrorState.Link link;
+    final Machine target;
     final MirrorLog log = new MirrorLog();
-    private final Life source;
+    private final Machine source;
+    private final World world;
     private final StartGuest run;
     private final Deque<Message> waiting = new ArrayDeque<>();
     private long sentAt;
     private long firstCut = Long.MAX_VALUE;
 
-    MirrorConnection(Life source, Life target, StartGuest run, long generation) {
+    /** Whether the mirror process at either end has died. */
+    private boolean isEnded;
+
+    MirrorConnection(Machine source, StartGuest run, MirrorState.Link link) {
         this.source = source;
-        this.target = target;
+        this.world = source.world;
+        this.target = world.machine(link.node());
+        this.link = link;
         this.run = run;
-        volume().logs.put(run.epoch() + "-" + generation, log);
+        volume().logs.put(run.epoch() + "-" + link.generation(), log);
         outliveSource();
+    }
+
+    long epoch() {
+        return run.epoch();
+    }
+
+    void end() {
+        isEnded = true;
+    }
+
+    /** The guard ends the mirror process with the guests. */
+    private static boolean hasProcess(Machine machine, Incarnation incarnation) {
+        return machine.guard != null
+                && machine.guard.state().isGuarding()
+                && machine.guard.state().newest().equals(incarnation);
+    }
+
+    private void inProcessOf(Machine machine, long nanos, Runnable event) {
+        world.in(nanos, () -> {
+            if (machine.suspendedUntil > world.now()) {
+                inProcessOf(machine, machine.suspendedUntil - world.now(), event);
+            } else if (!isEnded && hasProcess(machine, machine == source ? run.incarnation() : link.incarnation())) {
+                event.run();
+            }
+        });
     }
 
     /** On the target. */
     Volume volume() {
-        return target.machine.disk.volume(run.guest());
+        return target.disk.volume(run.guest());
     }
 
     void write(Content write, Runnable confirmed) {
@@ -53,7 +91,7 @@ final class MirrorConnection {
 
     /** A node stops feeding the volume of a live migration when it reads that this has ended. */
     private boolean isMigrating() {
-        return Optional.ofNullable(source.world.committed().guests().get(run.guest()))
+        return Optional.ofNullable(world.committed().guests().get(run.guest()))
                 .flatMap(GuestState::openMigration)
                 .isPresent();
     }
@@ -75,34 +113,36 @@ final class MirrorConnection {
 
     private void transmit() {
         Message message = waiting.peek();
-        sentAt = source.world.now();
-        boolean stalls = source.world.chance.oneIn(STALLS_ONCE_IN);
-        target.in(source.world.chance.millis(1, stalls ? 40_000 : 4), () -> {
+        sentAt = world.now();
+        boolean stalls = world.chance.oneIn(STALLS_ONCE_IN);
+        inProcessOf(target, world.chance.millis(1, stalls ? 40_000 : 4), () -> {
             if (admit()) {
                 message.there().run();
-                source.in(source.world.chance.millis(1, 4), () -> confirm(message));
+                inProcessOf(source, world.chance.millis(1, 4), () -> confirm(message));
             }
         });
     }
 
     /** The last ping of a source that has died may be read much later (rule M8). */
     private void outliveSource() {
-        if (source.isAtWork()) {
-            target.in(5 * Chance.SECOND, this::outliveSource);
+        if (hasProcess(source, run.incarnation())) {
+            inProcessOf(target, 5 * Chance.SECOND, this::outliveSource);
         } else {
-            target.in(source.world.chance.millis(1, 40_000), this::admit);
+            inProcessOf(target, world.chance.millis(1, 40_000), this::admit);
         }
     }
 
     /** The target takes a message, if it may. */
     private boolean admit() {
-        ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, target.incarnation());
+        ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, link.incarnation());
+        // A volume of a live migration is written by the services, so the session ends with them.
+        isEnded |= volume().twinOf == run.epoch() && isMigrating() && !volume().twinWriter.isAtWork();
         boolean isAdmitted = isOpen()
-                && target.machine.diskHangs() <= 0
-                && (target.replication.admitted(run.guest(), asked)
-                        || source.world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR));
+                && target.diskHangs() <= 0
+                && (Replication.admitted(target, run.guest(), asked)
+                        || world.parts.slips(Parts.Slip.MIRROR_OUTLIVES_FLOOR));
         if (isAdmitted) {
-            source.world.invariants.volume(new VolumeChange.Receiving(run.guest(), target.machine.name, run.epoch()));
+            world.invariants.volume(new VolumeChange.Receiving(run.guest(), target.name, run.epoch()));
         }
         return isAdmitted;
     }
@@ -118,11 +158,11 @@ final class MirrorConnection {
     }
 
     boolean isOpen() {
-        return !source.machine.cutPeers.contains(target.machine);
+        return !isEnded && !source.cutPeers.contains(target);
     }
 
     boolean hasFailed() {
-        return !waiting.isEmpty() && source.world.now() - sentAt > PATIENCE;
+        return !waiting.isEmpty() && world.now() - sentAt > PATIENCE;
     }
 
     /** Forgets what it has not delivered. */

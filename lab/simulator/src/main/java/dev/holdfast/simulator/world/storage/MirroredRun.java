@@ -20,7 +20,9 @@ import dev.holdfast.simulator.world.Life;
 import dev.holdfast.simulator.world.World;
 import dev.holdfast.simulator.world.engine.Chance;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,9 @@ final class MirroredRun {
     /** The product looks again at once when its state has changed. */
     private static final int LOOKS_AT_ONCE = 4;
 
+    /** Of the ends of the services; an older supervisor kills the mirror process with them. */
+    private static final int PROCESS_DIES_ONCE_IN = 4;
+
     /** A snapshot that was asked for: one of that sequence or a later one, on that node. */
     record Order(String node, long sequence, long at) {}
 
@@ -40,7 +45,6 @@ final class MirroredRun {
     private final World world;
     private final Map<String, Snapshot> arrived = new HashMap<>();
     private MirrorDuty duty;
-    private MirrorConnection connection;
     private Order snapshot;
     private long lastSequence;
     private boolean takesSnapshots;
@@ -59,6 +63,9 @@ final class MirroredRun {
         this.duty = MirrorDuty.of(new Runner(start.node(), start.incarnation(), start.epoch()), start.incoming());
         this.takesSnapshots = start.incoming() == null;
         this.isTakenOver = volume().relayedUnder == start.epoch();
+        if (isThere()) {
+            volume().links.removeIf(link -> link.epoch() != start.epoch());
+        }
     }
 
     Volume volume() {
@@ -75,7 +82,18 @@ final class MirroredRun {
 
     /** Null while the writes go no further. */
     MirrorConnection connection() {
-        return connection;
+        return find(duty.state().presentLink());
+    }
+
+    private MirrorConnection find(Optional<MirrorState.Link> link) {
+        return links().stream()
+                .filter(each -> link.filter(each.link::equals).isPresent())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<MirrorConnection> links() {
+        return volume().links.stream().filter(link -> link.epoch() == start.epoch()).toList();
     }
 
     /** The guest as this node has read it, a little late; null for not at all. */
@@ -140,6 +158,7 @@ final class MirroredRun {
 
     /** Returns whether the duty has changed. */
     private boolean look() {
+        MirrorConnection connection = connection();
         if (connection != null && connection.hasFailed() && slips(Slip.MIRROR_RECONNECTS)) {
             connection.clear();
         }
@@ -153,13 +172,16 @@ final class MirroredRun {
         }
         boolean isStuck = slips(Slip.RELEASE_ASKS_QEMU)
                 && duty.state().awaitsLog()
-                && connection.hasFailed()
+                && links().stream().anyMatch(MirrorConnection::hasFailed)
                 && step.actions().contains(new MirrorAction.Release());
         if (!isStuck) {
             take(step);
         }
         if (duty.state().awaitsLog() && slips(Slip.ALONE_BEFORE_RECORD)) {
             volume().relay = null;
+        }
+        if (duty.state() instanceof MirrorState.Switching switching && slips(Slip.OLD_MIRROR_ENDS_EARLY)) {
+            disconnect(switching.link());
         }
         return !duty.equals(before);
     }
@@ -188,9 +210,11 @@ final class MirroredRun {
                         arrived.keySet(),
                         Set.of()),
                 new MirrorFacts.Here(!life.machine.hearsLog() || !world.log.available(), false),
-                new MirrorFacts.Machine(true, connection != null || isTakenOver && !isRecovered, false, isRecovered),
+                new MirrorFacts.Machine(true, !links().isEmpty() || isTakenOver && !isRecovered, false, isRecovered),
                 MirrorFacts.Volume.UNCHECKED,
-                connection == null ? MirrorFacts.LinkStatus.failed("unreachable") : linkStatus(),
+                statusOf(connection()),
+                statusOf(find(duty.state().nextLink())),
+                links().stream().map(each -> each.link).toList(),
                 new MirrorFacts.Handover(
                         handover.role(),
                         volume().handedOverUnder == start.epoch(),
@@ -198,8 +222,11 @@ final class MirroredRun {
                         volume().loadedUnder == start.epoch()));
     }
 
-    private MirrorFacts.LinkStatus linkStatus() {
-        Snapshot base = arrived.get(connection.target.machine.name);
+    private MirrorFacts.LinkStatus statusOf(MirrorConnection connection) {
+        if (connection == null) {
+            return MirrorFacts.LinkStatus.failed("unreachable");
+        }
+        Snapshot base = arrived.get(connection.target.name);
         boolean completes = base != null && (connection.completes(base) || slips(Slip.SYNC_BEFORE_SNAPSHOT));
         String misread = slips(Slip.READ_ERROR_ENDS_MIRROR) ? volume().damage : null;
         return new MirrorFacts.LinkStatus(
@@ -225,9 +252,15 @@ final class MirroredRun {
                         new ReplicaReport.MirrorReport(start.guest(), start.node(), start.incarnation(), mirror));
             case MirrorAction.TakeSnapshot(String node) -> snapshot = order(node);
             case MirrorAction.StartSnapshots _ -> takesSnapshots = true;
+            case MirrorAction.ConnectNext(MirrorState.Link link) -> connect(link);
+            case MirrorAction.Disconnect(MirrorState.Link link) -> {
+                disconnect(link);
+                snapshot = null;
+                world.rule(duty.state().openLink().orElseThrow().generation() > link.generation() ? "M11_MOVED" : "M11_STAYED");
+            }
             case MirrorAction.Release _ -> {
                 volume().relay = null;
-                connection = null;
+                volume().links.removeAll(links());
             }
             case MirrorAction.GiveUpMigration(String node, String reason) -> handover.giveUp(node, reason);
             case MirrorAction.ReportOrphan _ -> report(start.epoch(), Outcome.FAILED, "its source is gone");
@@ -240,7 +273,7 @@ final class MirroredRun {
                     world.rule("L2_WORD_REPEATED");
                 }
                 isRecovered = true;
-                world.rule("M2_TAKEN_OVER");
+                world.rule(duty.state() instanceof MirrorState.Adopting ? "M10_ADOPTED" : "M2_TAKEN_OVER");
             }
             case MirrorAction.RepeatWord(Runner target) -> repeatWord(target);
             case MirrorAction.CheckVolume _, MirrorAction.Detach _ -> {}
@@ -251,23 +284,53 @@ final class MirroredRun {
         Life target = reach(link.node(), link.incarnation());
         snapshot = null;
         if (target != null) {
-            MirrorConnection fresh = new MirrorConnection(life, target, start, link.generation());
-            connection = fresh;
+            volume().links.add(new MirrorConnection(life.machine, start, link));
             volume().relayedUnder = start.epoch();
-            volume().relay = write -> {
-                fresh.write(write, () -> acknowledge(write));
-                if (slips(Slip.WRITE_NOT_AWAITED)) {
-                    acknowledge(write);
-                }
-            };
+            volume().relay = this::relay;
         }
     }
 
-    /** The relay has died with the services. A machine that outlives them waits for each write. */
-    void relayDies() {
-        if (connection != null && isThere()) {
-            volume().relay = _ -> {};
+    private void disconnect(MirrorState.Link link) {
+        volume().links.removeIf(each -> each.link.equals(link));
+    }
+
+    private void relay(Content write) {
+        List<MirrorConnection> waiting = new ArrayList<>(links());
+        for (MirrorConnection link : links()) {
+            link.write(write, () -> {
+                waiting.remove(link);
+                if (waiting.isEmpty()) {
+                    acknowledge(write);
+                }
+            });
         }
+        if (slips(Slip.WRITE_NOT_AWAITED)) {
+            acknowledge(write);
+        }
+    }
+
+    /** The services have ended. The machine writes on through the mirror process, or waits if that has died too. */
+    void outliveServices() {
+        if (links().isEmpty() || !isThere()) {
+            return;
+        }
+        if (world.chance.oneIn(PROCESS_DIES_ONCE_IN)) {
+            links().forEach(MirrorConnection::end);
+            volume().links.clear();
+        }
+        writeWithoutServices();
+    }
+
+    private void writeWithoutServices() {
+        world.in(world.chance.millis(50, 450), () -> {
+            Life present = life.machine.life;
+            if (isThere() && (present == null || present.replication.machine(start.guest(), start.epoch()) == null)) {
+                if (!volume().isPaused && life.machine.suspendedUntil <= world.now()) {
+                    world.wrote(start.guest(), life.machine);
+                }
+                writeWithoutServices();
+            }
+        });
     }
 
     /** Null if no connection to it can be made. */
@@ -309,8 +372,8 @@ final class MirroredRun {
 
     void beforeSnapshot(long sequence) {
         lastSequence = sequence;
-        if (connection != null) {
-            connection.cut(sequence, volume().live);
+        if (!isTakenOver || !slips(Slip.ADOPTED_LOG_NOT_CUT)) {
+            links().forEach(link -> link.cut(sequence, volume().live));
         }
     }
 

@@ -25,7 +25,7 @@ final class Reception {
 
     private Reception(MirrorConnection mirror, String guest, Runner source, Runner target, MigrationChannel channel) {
         this.mirror = mirror;
-        this.life = mirror.target;
+        this.life = mirror.target.life;
         this.guest = guest;
         this.source = source;
         this.target = target;
@@ -34,13 +34,13 @@ final class Reception {
     }
 
     static void begin(MirrorConnection mirror, String guest, Runner source, Runner target, MigrationChannel channel) {
-        Reception earlier = mirror.target.replication.receptions.get(guest);
+        Reception earlier = mirror.target.life.replication.receptions.get(guest);
         if (earlier != null && !earlier.state.isOver()) {
             channel.say(Word.CLOSED);
             return;
         }
         Reception reception = new Reception(mirror, guest, source, target, channel);
-        mirror.target.replication.receptions.put(guest, reception);
+        mirror.target.life.replication.receptions.put(guest, reception);
         reception.look();
     }
 
@@ -111,6 +111,7 @@ final class Reception {
         there.origin = new Volume.Origin(
                 target.epoch(), target.incarnation(), there.newest().snapshot().id());
         there.twinOf = source.epoch();
+        there.twinWriter = life;
         return true;
     }
 }

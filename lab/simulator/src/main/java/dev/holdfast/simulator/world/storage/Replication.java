@@ -75,7 +75,7 @@ public final class Replication {
     public void close() {
         receives.forEach(receive -> receive.killed = true);
         receives.clear();
-        machines.values().forEach(MirroredRun::relayDies);
+        machines.values().forEach(MirroredRun::outliveServices);
     }
 
     // ---- the owner
@@ -272,6 +272,11 @@ public final class Replication {
     }
 
     boolean admitted(String guest, ReplicaFloor asked) {
+        return admitted(machine, guest, asked);
+    }
+
+    static boolean admitted(Machine machine, String guest, ReplicaFloor asked) {
+        World world = machine.world;
         if (asked.purpose() == Purpose.RECEIVE && !machine.disk.isWritable()) {
             return false;
         }

@@ -2,6 +2,7 @@ package dev.holdfast.simulator.world.storage;
 
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.simulator.world.Life;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,6 +38,10 @@ public final class Volume {
     public boolean isPaused;
     /** The epoch whose writes on another node go to live too; 0 for none. */
     public long twinOf;
+    /** The services that write them. */
+    Life twinWriter;
+    /** The links of the mirror process for the machine that runs on it. */
+    final List<MirrorConnection> links = new ArrayList<>();
     /** The epoch of the last live migration that live took part in. */
     long migration;
     /** The last runs that had a relay, handed their machine over, loaded one, and got the word. These notes outlast the services. */

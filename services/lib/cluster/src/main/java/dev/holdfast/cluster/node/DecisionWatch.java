@@ -15,6 +15,7 @@ import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,9 @@ public final class DecisionWatch implements AutoCloseable {
     private final Map<String, NodeState> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, GuestState> guests = new ConcurrentSkipListMap<>();
     private final Map<String, Long> changedAt = new ConcurrentSkipListMap<>();
+    /** The newest records of the keys that this does not decode. Their lock also keeps {@link #prefix} in step with the state. */
+    private final Map<String, ConsumerRecord<byte[], byte[]>> undecoded = new HashMap<>();
+    private ConsumerRecord<byte[], byte[]> newest;
     private final GuestHistory history;
     private volatile ClusterView cluster;
     private volatile long lag = -1;
@@ -171,14 +175,41 @@ public final class DecisionWatch implements AutoCloseable {
     }
 
     private void learn(ConsumerRecord<byte[], byte[]> record) {
+        synchronized (undecoded) {
+            newest = record;
+            fold(record);
+        }
+    }
+
+    /** All records of {@code cluster.state} up to some offset, folded. Empty before it was read. */
+    public Optional<StatePrefix> prefix() {
+        synchronized (undecoded) {
+            if (!hasReachedEnd || cluster == null) {
+                return Optional.empty();
+            }
+            Map<String, Record> entities = new HashMap<>(Map.of(StateKey.CLUSTER, cluster));
+            nodes.forEach((name, node) -> entities.put(StateKey.node(name), node));
+            guests.forEach((name, guest) -> entities.put(StateKey.guest(name), guest));
+            for (ConsumerRecord<byte[], byte[]> record : undecoded.values()) {
+                if (!(decoder.decode(record) instanceof Received.Message message)) {
+                    return Optional.empty();
+                }
+                entities.put(message.key(), message.body());
+            }
+            return Optional.of(new StatePrefix(entities, newest.offset() + 1, Instant.ofEpochMilli(newest.timestamp())));
+        }
+    }
+
+    private void fold(ConsumerRecord<byte[], byte[]> record) {
         String key = keyOf(record);
         if (record.value() == null) {
             guests.keySet().removeIf(guest -> StateKey.guest(guest).equals(key));
             changedAt.keySet().retainAll(guests.keySet());
             history.keepOnly(guests.keySet());
             nodes.keySet().removeIf(node -> StateKey.node(node).equals(key));
-        } else if (!key.equals(StateKey.PROGRESS) && !key.equals(StateKey.JOURNAL)
-                && decoder.decode(record) instanceof Received.Message message) {
+        } else if (key.equals(StateKey.PROGRESS) || key.equals(StateKey.JOURNAL)) {
+            undecoded.put(key, record);
+        } else if (decoder.decode(record) instanceof Received.Message message) {
             switch (message.body()) {
                 case NodeState node -> nodes.put(node.name(), node);
                 case GuestState guest -> {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -19,9 +20,20 @@ public final class PeerTls {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     private final Reloaded<TlsContext> tls;
+    private final String[] applicationProtocols;
 
     /** @throws KafkaException if a file cannot be used */
     public PeerTls(Credentials credentials) {
+        this(credentials, new String[0]);
+    }
+
+    /** For the mirror process. It names its protocol in clear (RFC 7301), and keeps the JDK's order of ciphers. */
+    public PeerTls(Credentials credentials, String applicationProtocol) {
+        this(credentials, new String[] {applicationProtocol});
+    }
+
+    private PeerTls(Credentials credentials, String[] applicationProtocols) {
+        this.applicationProtocols = applicationProtocols;
         this.tls = TlsContext.reloaded(new ConfigDef().withClientSslSupport().parse(credentials.settings()), true);
     }
 
@@ -37,6 +49,9 @@ public final class PeerTls {
      */
     public SSLSocket connect(Socket carrier, String service, String node, Duration within) throws IOException {
         SSLSocket socket = (SSLSocket) tls.newest().context().getSocketFactory().createSocket(carrier, node, 0, true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(applicationProtocols);
+        socket.setSSLParameters(parameters);
         shakeHands(socket, carrier, within);
         if (peerOf(socket).filter(peer -> peer.service().equals(service) && peer.node().equals(node)).isEmpty()) {
             throw new SSLException("the other side has no certificate of " + service + " on node " + node);
@@ -48,7 +63,9 @@ public final class PeerTls {
     public SSLSocket accept(Socket carrier, Duration within) throws IOException {
         SSLSocket socket = (SSLSocket) tls.newest().context().getSocketFactory().createSocket(carrier, null, true);
         socket.setWantClientAuth(true);
-        socket.setEnabledCipherSuites(TlsContext.fastestFirst(socket.getEnabledCipherSuites()));
+        if (applicationProtocols.length == 0) {
+            socket.setEnabledCipherSuites(TlsContext.fastestFirst(socket.getEnabledCipherSuites()));
+        }
         shakeHands(socket, carrier, within);
         return socket;
     }

@@ -5,7 +5,6 @@ import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.capture.LiveInput;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.volume.Failure;
-import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * The room that the write logs of a node may take. What a log holds is written once more, by the replica that shortens it or by its
  * replay. So as much as all logs hold stays free, above what any replica needs.
  */
-record LogRoom(VolumeDriver driver) {
+record LogRoom(Path folder, boolean isPool) {
 
     /** A log asks after so many bytes. */
     static final long ASKS_EVERY = 8L << 20;
@@ -36,12 +35,12 @@ record LogRoom(VolumeDriver driver) {
     private static final long AFTER_REPLAY = 64L << 20;
 
     void requireToGrow() throws IOException {
-        File mirrors = driver.mirrors().toFile();
+        File mirrors = folder.toFile();
         long owed = children(mirrors)
                 .flatMap(LogRoom::logs)
                 .mapToLong(log -> bytes(log) + UNASKED)
                 .sum();
-        if (mirrors.getUsableSpace() < owed + (driver.isAtomic() ? POOL_RESERVE : FOLDER_RESERVE)) {
+        if (mirrors.getUsableSpace() < owed + (isPool ? POOL_RESERVE : FOLDER_RESERVE)) {
             throw new IOException("its disk has too little room for the write log and the next replica");
         }
     }

@@ -34,13 +34,17 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         return Files.exists(folder());
     }
 
-    /** Rule M5: a generation has one connection, so its log begins once. */
     public WriteLog begin(long epoch, long generation) throws IOException {
+        return prepare(epoch, generation).open();
+    }
+
+    /** Rule M5: a generation has one connection, so its log begins once. */
+    public WriteLogPlace prepare(long epoch, long generation) throws IOException {
         driver.prepareMirrors();
         Durable.createDirectory(folder());
         Files.createDirectory(log(epoch, generation));
         Durable.sync(folder());
-        return new WriteLog(log(epoch, generation), new LogRoom(driver));
+        return new WriteLogPlace(log(epoch, generation).toString(), driver.mirrors().toString(), driver.isAtomic());
     }
 
     /** Reads what that generation adds to a snapshot of its run. */

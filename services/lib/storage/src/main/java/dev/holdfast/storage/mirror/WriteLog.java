@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Appends the changes of one generation of a mirror. For one thread. */
+/** Appends the changes of one generation of a mirror. One thread appends, and another may sync meanwhile. */
 public final class WriteLog implements Closeable {
     static final int HEADER = 2 * Long.BYTES;
 
     /** Of all segments that no replica has replaced yet. */
     private static final long MOST_BYTES = 16L << 30;
-    /** So that no flush has much to do. */
-    private static final long SYNC_EVERY = LogRoom.ASKS_EVERY;
+    /** So that no flush has much to do, an append syncs if nobody else has. */
+    private static final long MOST_UNSYNCED = 32L << 20;
 
     private static final long HEADER_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
     /** Written ahead of small changes: a flush that makes no file longer spares the file system's own journal. */
@@ -31,12 +31,14 @@ public final class WriteLog implements Closeable {
     private final LogRoom room;
     private FileChannel segment;
     private Path segmentFile;
-    private long end;
+    private volatile long end;
     private long zeroed;
-    private long synced;
+    private volatile long synced;
     private long noted;
     private long notedAt;
     private long unchecked;
+    /** Linux reports a failed write to one sync only, and the next one succeeds without the data. */
+    private IOException syncFailure;
 
     WriteLog(Path folder, LogRoom room) throws IOException {
         this.folder = folder;
@@ -61,15 +63,21 @@ public final class WriteLog implements Closeable {
             zeroed = end + ZEROS.capacity();
         }
         unchecked += change.size();
-        if (unchecked > SYNC_EVERY) {
+        if (unchecked > LogRoom.ASKS_EVERY) {
             unchecked = 0;
             requireRoom();
+        }
+        if (unsyncedBytes() > MOST_UNSYNCED) {
             sync();
         }
     }
 
+    public long unsyncedBytes() {
+        return end - synced;
+    }
+
     /** A segment ends with the name of the next one, so a reader misses none. */
-    private void cut(Change cut) throws IOException {
+    private synchronized void cut(Change cut) throws IOException {
         Path next = folder.resolve(Long.toString(cut.offset()));
         sync();
         Durable.replace(next, header(HEADER).array());
@@ -88,10 +96,19 @@ public final class WriteLog implements Closeable {
     }
 
     /** Makes all durable. The header follows, and lets a reader tell damage from a write that a power cut tore. */
-    public void sync() throws IOException {
-        if (end > synced) {
-            segment.force(false);
-            synced = end;
+    public synchronized void sync() throws IOException {
+        if (syncFailure != null) {
+            throw new IOException(syncFailure.getMessage(), syncFailure);
+        }
+        long appended = end;
+        if (appended > synced) {
+            try {
+                segment.force(false);
+            } catch (IOException failed) {
+                syncFailure = failed;
+                throw failed;
+            }
+            synced = appended;
         }
         if (synced > noted && (noted == HEADER || System.nanoTime() - notedAt > HEADER_EVERY_NANOS)) {
             VolumeWriter.write(segment, header(synced), 0);
@@ -129,7 +146,7 @@ public final class WriteLog implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         try (FileChannel _ = segment) {
             sync();
         }

@@ -73,7 +73,6 @@ public final class ClusterAccess implements AutoCloseable {
     private final ClientSettings settings;
     private final CurrentBrokers current;
     private final int port;
-    private final SchemaCatalogue schemas = SchemaCatalogue.load();
     private final SchemaIds ids;
     private final Codecs codecs;
     private Admin admin;
@@ -82,6 +81,8 @@ public final class ClusterAccess implements AutoCloseable {
     private volatile boolean isTheCluster;
     private long provenAtNanos;
     private boolean isNode;
+    private Optional<WarmNode> warm = Optional.empty();
+    private final SpareConsumers spare = new SpareConsumers();
     private Supplier<String> ticket = () -> "";
 
     /**
@@ -92,9 +93,24 @@ public final class ClusterAccess implements AutoCloseable {
      * @throws Failure if the user's password is not there
      */
     public static ClusterAccess to(ClusterConfig cluster, ClusterFolder folder) {
-        ClusterAccess access = as(cluster, cluster.secure() ? Login.of(cluster, folder, System.getenv()) : new Credentials.None());
-        access.person().ifPresent(name -> access.withTicket(TicketFile.of(folder, name, System.getenv())::read));
+        return to(cluster, folder, System.getenv(), Optional.empty());
+    }
+
+    /** The same for a caller with that environment, whose command may run in a node's process. */
+    public static ClusterAccess to(ClusterConfig cluster, ClusterFolder folder, Map<String, String> environment, Optional<WarmNode> node) {
+        if (node.isPresent() && !node.get().clusterId().equals(cluster.clusterId())) {
+            throw Failure.noAnswer("this node is of another cluster");
+        }
+        Credentials credentials = cluster.secure() ? Login.of(cluster, folder, environment) : new Credentials.None();
+        ClusterAccess access = node.map(warm -> sharing(cluster, credentials, warm.codecs())).orElseGet(() -> as(cluster, credentials));
+        access.warm = node;
+        access.person().ifPresent(name -> access.withTicket(TicketFile.of(folder, name, environment)::read));
         return access;
+    }
+
+    /** Empty unless this is in a node's process. */
+    Optional<WarmNode> warm() {
+        return warm;
     }
 
     /** With these credentials, whatever the environment names. */
@@ -152,6 +168,7 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** Where requests go if the brokers do not take them from this user; empty if they do. */
     public Optional<RequestClient> requests() {
+        warm.ifPresent(WarmNode::beforeWrite);
         return person().isPresent() || isNode ? Optional.of(new RequestClient(cluster, credentials(), ticket.get())) : Optional.empty();
     }
 
@@ -212,7 +229,11 @@ public final class ClusterAccess implements AutoCloseable {
     }
 
     private TopicTail open(Topic... topics) {
-        return new TopicTail(consumer(), new RecordDecoder(codecs), List.of(topics), missing);
+        if (warm.isEmpty()) {
+            return new TopicTail(consumer(), new RecordDecoder(codecs), List.of(topics), missing);
+        }
+        SpareConsumers.Loan loan = spare.lend(this::consumer);
+        return new TopicTail(loan.consumer(), new RecordDecoder(codecs), List.of(topics), missing).endingWith(loan::giveBack);
     }
 
     /** A consumer of committed records; closed by the caller. */
@@ -222,7 +243,7 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** A consumer with some settings of its own; closed by the caller. It throws {@link Failure} at another cluster. */
     public KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> own) {
-        requireTheCluster();
+        requireUnlessWarm();
         Map<String, Object> all = settings.reader("reader");
         all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, currentBrokers());
         all.putAll(own);
@@ -235,7 +256,18 @@ public final class ClusterAccess implements AutoCloseable {
     }
 
     private synchronized String currentBrokers() {
+        List<String> live = warm.map(WarmNode::liveVoters).orElse(List.of()).stream().filter(cluster::isVoter).toList();
+        if (!live.isEmpty()) {
+            return cluster.brokers(live, port);
+        }
         return cluster.brokers(isTheCluster ? current.voters(admin) : cluster.voters(), port);
+    }
+
+    /** A node is in touch with its own cluster, and each client checks the cluster's id again. */
+    private void requireUnlessWarm() {
+        if (warm.isEmpty()) {
+            requireTheCluster();
+        }
     }
 
     /**
@@ -265,7 +297,7 @@ public final class ClusterAccess implements AutoCloseable {
         }
         return found.stream()
                 .max(Comparator.comparing(RegisteredSchemas::version))
-                .or(() -> isMade[0] ? Optional.of(RegisteredSchemas.ofFirstRelease(schemas)) : Optional.empty());
+                .or(() -> isMade[0] ? Optional.of(RegisteredSchemas.ofFirstRelease(SchemaCatalogue.load())) : Optional.empty());
     }
 
     private synchronized void needIds() {
@@ -318,13 +350,15 @@ public final class ClusterAccess implements AutoCloseable {
 
     /** @throws Failure if those who answer are of another cluster */
     public synchronized Producer<byte[], byte[]> producer() {
-        requireTheCluster();
+        warm.ifPresent(WarmNode::beforeWrite);
+        requireUnlessWarm();
         Producer<byte[], byte[]> kept = producer.get();
         return kept != null ? kept : producer(settings.producer("writer", WRITE_WITHIN), producer);
     }
 
     /** A producer with some settings of its own; closed by the caller. */
     public Producer<byte[], byte[]> producer(Map<String, Object> own) {
+        warm.ifPresent(WarmNode::beforeWrite);
         requireTheCluster();
         Map<String, Object> all = new HashMap<>(settings.producer("own-writer", WRITE_WITHIN));
         all.putAll(own);
@@ -366,6 +400,7 @@ public final class ClusterAccess implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        spare.close();
         if (admin != null) {
             // Its only open calls are those that CurrentBrokers no longer waits for.
             admin.close(Duration.ZERO);

@@ -60,6 +60,12 @@ public final class StateReader {
 
     /** With a new client each time: one that is kept would stay with a leader that is cut off from the others. */
     private void readOn() {
+        access.warm().flatMap(WarmNode::state).filter(known -> known.nextOffset() > nextOffset).ifPresent(known -> {
+            entities.clear();
+            entities.putAll(known.entities());
+            nextOffset = known.nextOffset();
+            publishedAt = known.publishedAt();
+        });
         try (TopicTail tail = access.tail(TopicCatalogue.CLUSTER_STATE)) {
             (nextOffset == 0 ? tail.fromBeginning() : tail.from(nextOffset)).readNewestToEnd(received -> {
                 publishedAt = received.origin().recordedAt();
@@ -67,6 +73,7 @@ public final class StateReader {
                 fold(entities, received);
             });
         }
+        access.warm().ifPresent(WarmNode::hasRead);
     }
 
     /** Foreign records are somebody else's mistake and say nothing about the state. */

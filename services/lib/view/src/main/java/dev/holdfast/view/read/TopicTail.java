@@ -40,6 +40,7 @@ public final class TopicTail implements AutoCloseable {
     private final RecordDecoder decoder;
     private final List<TopicPartition> partitions;
     private final Supplier<MissingVoters> missing;
+    private Runnable end;
     private Predicate<byte[]> keys = _ -> true;
 
     /** @param missing asked when the log does not answer */
@@ -49,7 +50,14 @@ public final class TopicTail implements AutoCloseable {
         this.consumer = consumer;
         this.decoder = decoder;
         this.partitions = topics.stream().map(topic -> new TopicPartition(topic.name(), 0)).toList();
+        this.end = () -> consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
         consumer.assign(partitions);
+    }
+
+    /** Its consumer is lent: this runs in the place of closing it. */
+    TopicTail endingWith(Runnable giveBack) {
+        end = giveBack;
+        return this;
     }
 
     /** Records with other keys are passed over without being decoded. */
@@ -230,6 +238,8 @@ public final class TopicTail implements AutoCloseable {
 
     @Override
     public void close() {
-        consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
+        Runnable once = end;
+        end = () -> { };
+        once.run();
     }
 }

@@ -1,6 +1,5 @@
-package dev.holdfast.replication.mirror;
+package dev.holdfast.replication.datapath;
 
-import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.storage.mirror.Change;
 import java.io.IOException;
@@ -10,29 +9,25 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
  * The owner's end of one generation of a mirror. A change counts as written when the other node has confirmed it. Once the link
- * has failed, changes wait until it is released; it never comes back (rule M5). A local error never fails it.
+ * has failed, changes wait until it is released; it never comes back (rule M5). A local error never fails it, and
+ * neither does time: the node says when the other one is too slow.
  */
-public final class MirrorLink {
-    /** How long the other node may take to confirm one change. */
-    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(3);
-
+final class MirrorLink {
     private static final Duration PING_INTERVAL = Duration.ofMillis(250);
 
     private record Unconfirmed(long sentAt, Runnable done) {}
 
+    private final LinkOrder.Target target;
     private final Tunnel tunnel;
-    private final Runnable wakeOwner;
-    private final BooleanSupplier mustKeepWaiting;
     private final Queue<Unconfirmed> unconfirmed = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, BitSet> written = new HashMap<>();
@@ -42,28 +37,29 @@ public final class MirrorLink {
 
     private FirmwareFiles firmware;
     private volatile boolean isFirmwareUnreadable;
-    /** The last flush that was sent, which a flush of QEMU can share; null if anything was sent after it. */
-    private CompletableFuture<Void> lastFlush;
+    /** Changes are numbered from 1. */
+    private long sent;
+    /** The last change that a flush has to make durable. */
+    private long lastWrite;
+    /** The last change that is known to be durable on the other node. */
+    private volatile long durable;
 
-    private long writesSinceFlush;
-    private boolean flushesEachWrite;
     private boolean released;
     private volatile boolean leaving;
     private volatile long firstConfirmedCut = Long.MAX_VALUE;
     private volatile long lastCut;
     private volatile long bytesSinceCut;
 
-    /**
-     * @param wakeOwner runs when it has failed, begins to hold flushes, or the other node wants to leave
-     * @param mustKeepWaiting whether a failure would release no write at present; the link then has no timeout
-     */
-    public MirrorLink(Tunnel tunnel, Runnable wakeOwner, BooleanSupplier mustKeepWaiting) {
-        this.mustKeepWaiting = mustKeepWaiting;
-        tunnel.waitWhile(mustKeepWaiting);
+    MirrorLink(LinkOrder.Target target, Tunnel tunnel) {
+        tunnel.waitWhile(() -> true);
+        this.target = target;
         this.tunnel = tunnel;
-        this.wakeOwner = wakeOwner;
         Thread.ofPlatform().daemon().name("mirror-answers").start(this::readAnswers);
         Thread.ofPlatform().daemon().name("mirror-pings").start(this::sendPings);
+    }
+
+    long generation() {
+        return target.generation();
     }
 
     /** From now on, each flush and each ping first sends what has changed in these files. */
@@ -71,37 +67,29 @@ public final class MirrorLink {
         firmware = files;
     }
 
-    /**
-     * QEMU flushes its own file first, and then the relay. So while a machine flushes after each write, as a database does, the
-     * flush is sent along with the write, and both disks work at the same time.
-     */
-    public synchronized void send(Change change, Runnable done) {
+    /** QEMU flushes its own file first, and then the relay. The other node has often synced meanwhile, and is then not asked. */
+    synchronized void send(Change change, Runnable done) {
         if (change.kind() == Change.Kind.FLUSH) {
-            flushesEachWrite = writesSinceFlush == 1;
-            writesSinceFlush = 0;
             sendFirmware();
             if (holdsFlushes()) {
                 heldFlushes.add(done);
+            } else if (durable >= lastWrite && !hasFailed()) {
+                done.run();
             } else {
-                boolean isFlushedAlready = lastFlush != null && !hasFailed();
-                CompletableFuture<Void> flushed = isFlushedAlready ? lastFlush : sendFlush();
-                flushed.thenRun(done);
+                sendFlush(done);
             }
         } else {
             transmit(change, done);
-            writesSinceFlush++;
-            if (flushesEachWrite && writesSinceFlush == 1) {
-                sendFlush();
-            }
         }
         flushTunnel();
     }
 
-    private CompletableFuture<Void> sendFlush() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        transmit(controlChange.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
-        lastFlush = done;
-        return done;
+    private void sendFlush(Runnable done) {
+        long before = sent;
+        transmit(controlChange.set(Change.Kind.FLUSH, 0), () -> {
+            durable = before;
+            done.run();
+        });
     }
 
     private void flushTunnel() {
@@ -110,15 +98,18 @@ public final class MirrorLink {
                 tunnel.out().flush();
             }
         } catch (IOException failed) {
-            fail(MirrorNode.reason(failed));
+            fail(ControlChannel.reason(failed));
         }
     }
 
     private void transmit(Change change, Runnable done) {
-        lastFlush = null;
         if (released) {
             done.run();
             return;
+        }
+        sent++;
+        if (change.kind() != Change.Kind.PING && change.kind() != Change.Kind.FLUSH) {
+            lastWrite = sent;
         }
         unconfirmed.add(new Unconfirmed(System.nanoTime(), done));
         change.noteIn(written);
@@ -128,7 +119,7 @@ public final class MirrorLink {
                 tunnel.out().write(change.encoded().array(), 0, change.size());
             }
         } catch (IOException failed) {
-            fail(MirrorNode.reason(failed));
+            fail(ControlChannel.reason(failed));
         }
     }
 
@@ -142,27 +133,23 @@ public final class MirrorLink {
             boolean hasChanged = firmware.sendChanges(change -> transmit(change, () -> {}));
             isFirmwareUnreadable = false;
             if (wasUnreadable) {
-                CompletableFuture<Void> flushed = sendFlush();
-                heldFlushes.forEach(flushed::thenRun);
+                heldFlushes.forEach(this::sendFlush);
                 heldFlushes.clear();
             }
             return hasChanged;
         } catch (IOException unreadable) {
             isFirmwareUnreadable = true;
-            if (!wasUnreadable) {
-                wakeOwner.run();
-            }
             return false;
         }
     }
 
     /** Whether flushes wait because the firmware's files cannot be read. Each flush and each ping tries again. */
-    boolean holdsFlushes() {
+    private boolean holdsFlushes() {
         return isFirmwareUnreadable && !hasFailed();
     }
 
     /** Marks the place in the write log after which the snapshot of that sequence is taken. */
-    public synchronized void cut(long sequence) {
+    synchronized void cut(long sequence) {
         if (sequence > lastCut) {
             transmit(
                     controlChange.set(Change.Kind.CUT, sequence),
@@ -177,11 +164,21 @@ public final class MirrorLink {
         }
     }
 
-    /** Completes when all earlier changes are durable on the other node, or the link is released. */
-    synchronized CompletableFuture<Void> flush() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        send(controlChange.set(Change.Kind.FLUSH, 0), () -> done.complete(null));
-        return done;
+    /** See {@link DataPath#settle}. Call it only after the machine has stopped writing. */
+    Map<String, BitSet> settle() throws IOException {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        send(new Change().set(Change.Kind.FLUSH, 0), () -> done.complete(true));
+        while (!done.isDone() && !hasFailed()) {
+            done.copy().completeOnTimeout(false, PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS).join();
+        }
+        if (hasFailed()) {
+            throw new IOException(failure.get());
+        }
+        synchronized (this) {
+            Map<String, BitSet> blocks = new HashMap<>();
+            written.forEach((file, bits) -> blocks.put(file, (BitSet) bits.clone()));
+            return blocks;
+        }
     }
 
     private void sendPings() {
@@ -196,20 +193,22 @@ public final class MirrorLink {
     }
 
     private void readAnswers() {
+        long confirmed = 0;
         try {
             while (true) {
                 int answer = tunnel.in().readInt();
-                if (answer == MirrorSession.FAILED) {
-                    throw new IOException(tunnel.in().readUTF());
+                switch (answer) {
+                    case MirrorSession.FAILED -> throw new IOException(tunnel.in().readUTF());
+                    case MirrorSession.LEAVING -> leaving = true;
+                    case MirrorSession.DURABLE -> durable = confirmed;
+                    default -> {
+                        confirmed += Math.max(0, answer);
+                        confirm(answer);
+                    }
                 }
-                if (answer == MirrorSession.LEAVING) {
-                    leaving = true;
-                    wakeOwner.run();
-                }
-                confirm(answer);
             }
         } catch (IOException failed) {
-            fail(MirrorNode.reason(failed));
+            fail(ControlChannel.reason(failed));
         }
     }
 
@@ -222,38 +221,31 @@ public final class MirrorLink {
         }
     }
 
-    /** Why the link has failed; empty while it works. This call fails a link whose answer is overdue. It waits for no write. */
-    public Optional<String> failure() {
-        if (!hasFailed() && isOverdue() && !mustKeepWaiting.getAsBoolean()) {
-            fail("no answer for " + CONFIRM_TIMEOUT.toSeconds() + " s");
-        }
-        return Optional.ofNullable(failure.get());
-    }
-
-    /** Whether changes wait for its release, or for longer than a mirror may take. */
-    boolean holdsWrites() {
-        return hasFailed() || isOverdue();
+    /** It takes no lock, so it waits for no write. */
+    RelayStatus.Link status() {
+        Unconfirmed oldest = unconfirmed.peek();
+        return new RelayStatus.Link(
+                target,
+                failure.get(),
+                oldest == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - oldest.sentAt()),
+                leaving,
+                holdsFlushes(),
+                new RelayStatus.Cuts(firstConfirmedCut, lastCut, bytesSinceCut));
     }
 
     private boolean hasFailed() {
         return failure.get() != null;
     }
 
-    private boolean isOverdue() {
-        Unconfirmed oldest = unconfirmed.peek();
-        return oldest != null && System.nanoTime() - oldest.sentAt() > CONFIRM_TIMEOUT.toNanos();
-    }
-
     /** Ends the link. Unconfirmed changes go on waiting. */
-    public void fail(String why) {
+    void fail(String why) {
         if (failure.compareAndSet(null, why)) {
             tunnel.close();
-            wakeOwner.run();
         }
     }
 
     /** Ends the link, and counts every change as written. Rule M2 says when. */
-    public void release() {
+    void release() {
         fail("it was released");
         synchronized (this) {
             released = true;
@@ -261,24 +253,5 @@ public final class MirrorLink {
             heldFlushes.forEach(Runnable::run);
             heldFlushes.clear();
         }
-    }
-
-    boolean isLeaving() {
-        return leaving;
-    }
-
-    /** Rule M3: whether the other node has all that was written since before that snapshot. */
-    boolean completes(Snapshot snapshot) {
-        return snapshot.sequence() >= firstConfirmedCut;
-    }
-
-    /** What a failover would replay; 0 while a newer snapshot than that one is on its way. */
-    long bytesAfter(Snapshot snapshot) {
-        return snapshot.sequence() == lastCut ? bytesSinceCut : 0;
-    }
-
-    /** The blocks that were written since the last cut, by file. Call it only after the machine has stopped writing. */
-    synchronized Map<String, BitSet> written() {
-        return written;
     }
 }

@@ -1,4 +1,4 @@
-package dev.holdfast.replication.mirror;
+package dev.holdfast.replication.datapath;
 
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.qemu.command.Tpm;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Finds the changes of a machine's UEFI variables and TPM, which go through no drive of ours. For one thread at a time. */
-final class FirmwareFiles {
+public final class FirmwareFiles {
     private static final String TPM = Tpm.FOLDER + "/" + Tpm.STATE;
     private static final int PIECE = 4096;
     private static final int LARGEST = 16 << 20;
@@ -37,13 +37,22 @@ final class FirmwareFiles {
     private final Map<String, byte[]> sent = new HashMap<>();
     private final Change change = new Change();
 
-    FirmwareFiles(Path live, MachineSpec machine) {
+    FirmwareFiles(Path live, List<String> files) {
         this.live = live;
-        this.files = Stream.of(
+        this.files = files;
+    }
+
+    /** Their names within the machine's volume. */
+    public static List<String> of(MachineSpec machine) {
+        return Stream.of(
                         machine.firmware() == MachineSpec.Firmware.UEFI ? UefiFiles.variablesOf(machine) : null,
                         machine.tpm() ? TPM : null)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    public static void requireReadable(Path live, MachineSpec machine) throws IOException {
+        new FirmwareFiles(live, of(machine)).sendChanges(_ -> {});
     }
 
     /** Hands on what has changed since the last call, and says whether anything has. After a failure the next call makes up for it. */

@@ -1,4 +1,4 @@
-package dev.holdfast.replication.mirror;
+package dev.holdfast.replication.datapath;
 
 import dev.holdfast.guard.relay.RelayHandshake;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -43,7 +44,7 @@ public final class DiskRelay implements Closeable {
     private static final int EIO = 5;
 
     /** One disk; its file is named from the volume on. */
-    public record Export(String file, long bytes) {}
+    public record Export(String file, long bytes) implements Serializable {}
 
     private final ServerSocketChannel listening;
     private final Map<String, Export> exports;
