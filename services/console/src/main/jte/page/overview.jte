@@ -14,7 +14,7 @@ $unsafe{screen.html("needs")}
 @for(Notice notice : notices)
 <p class="notice warn" data-notice="${notice.name()}">Note: ${notice.says()}. To do: <code>${Wording.here(notice.advice())}</code></p>
 @endfor
-<div class="columns">
+<div class="columns overview">
   <section id="guests" aria-labelledby="guests-h">
     <div class="head"><h2 id="guests-h">Guests</h2>@template.page.search(address = address, path = "/guests")</div>
     $unsafe{screen.html("guest-list")}
@@ -27,11 +27,11 @@ $unsafe{screen.html("needs")}
     $unsafe{screen.html("work")}
     $unsafe{screen.html("alerts")}
   </div>
-</div>
-$unsafe{screen.html("targets")}
-  @template.page.timeline(screen = screen)
-<div class="columns">
-  @template.page.events(screen = screen)
-  $unsafe{screen.html("outages")}
+  <div class="stack">
+    $unsafe{screen.html("targets")}
+    @template.page.timeline(screen = screen)
+    @template.page.events(screen = screen)
+    $unsafe{screen.html("outages")}
+  </div>
 </div>
 `)

@@ -187,7 +187,9 @@ class MirrorIT {
         Mirror before = guest().mirror();
         MirrorKillsIT.restartJava(cluster, List.of(cluster.owner()));
         long sequence = guest().replicas().get(before.node()).sequence();
-        await("a replica of the next process", guest -> guest.replicas().get(before.node()).sequence() > sequence + 1);
+        await(
+                "a replica of the next process",
+                guest -> guest.replicas().get(before.node()).sequence() > sequence + 1);
         assertThat(guest().mirror()).isEqualTo(before);
     }
 

@@ -94,10 +94,13 @@ class MirrorKillsIT {
         for (int kill = 0; kill < KILLS; kill++) {
             long generation = awaitMirror().generation();
             nodesOf(victim).forEach(node -> pidFile(cluster, node).alive().ifPresent(ProcessIdentity::kill));
-            cluster.await("its next mirror", PATIENCE, () -> cluster.guest()
-                    .flatMap(GuestState::completeMirror)
-                    .filter(mirror -> mirror.generation() > generation)
-                    .isPresent());
+            cluster.await(
+                    "its next mirror",
+                    PATIENCE,
+                    () -> cluster.guest()
+                            .flatMap(GuestState::completeMirror)
+                            .filter(mirror -> mirror.generation() > generation)
+                            .isPresent());
             // A node whose mirror fails again rests twice as long, unless its owner forgets that.
             if (kill % 4 == 3) {
                 restartJava(cluster, List.of(cluster.owner()));
@@ -112,12 +115,14 @@ class MirrorKillsIT {
         String mirror = awaitMirror().node();
         String owner = cluster.owner();
         for (String node : List.of(owner, mirror)) {
-            System.out.printf("measured: the mirror process of %s has %s%n", node, memoryOf(mirrorProcess(cluster, node)));
+            System.out.printf(
+                    "measured: the mirror process of %s has %s%n", node, memoryOf(mirrorProcess(cluster, node)));
         }
         cluster.silenceAndKill(owner);
         cluster.awaitAnsweringElsewhere(owner);
 
-        assertThat(cluster.events(GuestEvent.PromoteReplica.class).getLast().dataLoss()).isZero();
+        assertThat(cluster.events(GuestEvent.PromoteReplica.class).getLast().dataLoss())
+                .isZero();
         expectEveryRow("the loss of its host");
     }
 
@@ -147,7 +152,10 @@ class MirrorKillsIT {
     /** Kills it, and waits for the next. The crash is then forgotten, as if ten minutes had passed: four would be a crash loop. */
     static void restartJava(TestCluster cluster, List<String> nodes) {
         List<ProcessIdentity> killed = nodes.stream()
-                .map(node -> cluster.processes().node(node).process(NodeProcess.Role.NODE).identity())
+                .map(node -> cluster.processes()
+                        .node(node)
+                        .process(NodeProcess.Role.NODE)
+                        .identity())
                 .toList();
         killed.forEach(ProcessIdentity::kill);
         for (String node : nodes) {
@@ -155,10 +163,14 @@ class MirrorKillsIT {
         }
         cluster.await("their end", PATIENCE, () -> killed.stream().noneMatch(ProcessIdentity::isAlive));
         try (NodeHttp http = new NodeHttp()) {
-            cluster.await("the next processes", PATIENCE, () -> nodes.stream()
-                    .allMatch(node -> http.get(cluster.machines().config().addressOf(node), "/ready")
-                            .filter(answer -> answer.status() == HttpURLConnection.HTTP_OK)
-                            .isPresent()));
+            cluster.await(
+                    "the next processes",
+                    PATIENCE,
+                    () -> nodes.stream()
+                            .allMatch(
+                                    node -> http.get(cluster.machines().config().addressOf(node), "/ready")
+                                            .filter(answer -> answer.status() == HttpURLConnection.HTTP_OK)
+                                            .isPresent()));
         }
         cluster.awaitCalm();
     }
@@ -167,7 +179,10 @@ class MirrorKillsIT {
         if (!cluster.guest().orElseThrow().spec().replication().isSynchronous()) {
             cluster.holdfast(0, "guest", "set", "vm", "replication.mode=synchronous");
         }
-        cluster.await("its mirror is in sync", PATIENCE, () -> cluster.guest().flatMap(GuestState::completeMirror).isPresent());
+        cluster.await(
+                "its mirror is in sync",
+                PATIENCE,
+                () -> cluster.guest().flatMap(GuestState::completeMirror).isPresent());
         return cluster.guest().orElseThrow().mirror();
     }
 
@@ -175,7 +190,8 @@ class MirrorKillsIT {
         if (cluster.load() != null) {
             cluster.load().close();
         }
-        cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run" + System.nanoTime()).atMost(20));
+        cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run" + System.nanoTime())
+                .atMost(20));
     }
 
     private void expectEveryRow(String after) throws Exception {
@@ -184,7 +200,11 @@ class MirrorKillsIT {
         LoadReport report = cluster.load().check(PATIENCE);
         System.out.printf(
                 "measured: after %s: %d rows, longest wait %d ms%n",
-                after, report.rowsAcknowledged(), report.longestGap().orElseThrow().length().toMillis());
-        assertThat(List.of(report.rowsLost(), report.rowsCorrupt())).as("%s", report).containsOnly(0);
+                after,
+                report.rowsAcknowledged(),
+                report.longestGap().orElseThrow().length().toMillis());
+        assertThat(List.of(report.rowsLost(), report.rowsCorrupt()))
+                .as("%s", report)
+                .containsOnly(0);
     }
 }

@@ -50,8 +50,9 @@ final class NodeCall {
             if (!isConfirmed) {
                 return OptionalInt.empty();
             }
-            err.println("holdfast: the node that ran this command has stopped answering. If the command changes something, "
-                    + "the change may or may not have been made. The command 'events' shows which");
+            err.println(
+                    "holdfast: the node that ran this command has stopped answering. If the command changes something, "
+                            + "the change may or may not have been made. The command 'events' shows which");
             return OptionalInt.of(ExitCode.NO_ANSWER);
         }
     }
@@ -81,7 +82,8 @@ final class NodeCall {
     private void cutWhenSilent(SocketChannel node) {
         try (node) {
             while (node.isOpen()
-                    && (!isWaiting || System.nanoTime() - heardAt < (isConfirmed ? CONFIRMED_SILENCE_NANOS : SILENCE_NANOS))) {
+                    && (!isWaiting
+                            || System.nanoTime() - heardAt < (isConfirmed ? CONFIRMED_SILENCE_NANOS : SILENCE_NANOS))) {
                 Thread.sleep(POLL_MILLIS);
             }
         } catch (IOException | InterruptedException ended) {

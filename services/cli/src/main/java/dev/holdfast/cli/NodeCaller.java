@@ -29,7 +29,8 @@ final class NodeCaller {
 
     private static final List<String> LOGIN_FILES = List.of(ClusterAccess.PASSWORD_FILE_VARIABLE, TicketFile.VARIABLE);
     /** With one of these, the command is meant to run in this process. */
-    private static final List<String> OWN_PROCESS = List.of("HOLDFAST_READ_LOG", "HOLDFAST_DEBUG", "HOLDFAST_LOG", "TZ");
+    private static final List<String> OWN_PROCESS =
+            List.of("HOLDFAST_READ_LOG", "HOLDFAST_DEBUG", "HOLDFAST_LOG", "TZ");
 
     private static final String FOLDER_OF_THE_UNIT = "/var/lib/holdfast";
 
@@ -70,7 +71,9 @@ final class NodeCaller {
         String named = CommandWords.dataFolder(arguments);
         named = named.isEmpty() ? environment.getOrDefault("HOLDFAST_DATA", "") : named;
         if (named.isBlank()) {
-            named = new File(Holdfast.DEFAULT_DATA, "cluster.yaml").exists() ? Holdfast.DEFAULT_DATA : FOLDER_OF_THE_UNIT;
+            named = new File(Holdfast.DEFAULT_DATA, "cluster.yaml").exists()
+                    ? Holdfast.DEFAULT_DATA
+                    : FOLDER_OF_THE_UNIT;
         }
         List<Path> sockets = new ArrayList<>();
         for (File node : Objects.requireNonNullElse(new File(named).listFiles(), new File[0])) {
@@ -89,7 +92,9 @@ final class NodeCaller {
         for (String variable : LOGIN_FILES) {
             if (environment.containsKey(variable)) {
                 // Fails for a pipe, which only this process can read.
-                passed.put(variable, Path.of(environment.get(variable)).toRealPath().toString());
+                passed.put(
+                        variable,
+                        Path.of(environment.get(variable)).toRealPath().toString());
             }
         }
         return new Invocation(

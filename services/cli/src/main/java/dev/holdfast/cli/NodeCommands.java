@@ -32,7 +32,8 @@ public final class NodeCommands implements CommandRunner {
                         .setOut(out)
                         .setErr(err)
                         .setExecutionStrategy(parsed -> {
-                            Object command = parsed.asCommandLineList().getLast().getCommand();
+                            Object command =
+                                    parsed.asCommandLineList().getLast().getCommand();
                             hasRun.set(command instanceof RunsOnNode able && able.mayRunOnNode());
                             return hasRun.get() ? new CommandLine.RunLast().execute(parsed) : ExitCode.FAILED;
                         })

@@ -1,8 +1,7 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.GuestChange;
-import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.guest.FollowedRun;
 import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.cost.Plan;
 import dev.holdfast.view.read.ClusterAccess;
@@ -13,7 +12,7 @@ import picocli.CommandLine.Command;
         name = "start",
         description = "Start a guest and keep it running.",
         footer = "  ./holdfast guest start shop-db")
-final class GuestStart extends GuestChange implements RunsOnNode {
+final class GuestStart extends FollowedChange {
 
     @Override
     protected void weigh(ClusterAccess access, String guest) {
@@ -23,5 +22,10 @@ final class GuestStart extends GuestChange implements RunsOnNode {
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {
         return operator.ask(new OperatorCommand.RequestStart(guest));
+    }
+
+    @Override
+    String await(FollowedRun run) {
+        return run.awaitStart();
     }
 }

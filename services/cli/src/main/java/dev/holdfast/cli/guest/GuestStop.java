@@ -1,8 +1,7 @@
 package dev.holdfast.cli.guest;
 
-import dev.holdfast.cli.verb.GuestChange;
-import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.operations.guest.FollowedRun;
 import dev.holdfast.operations.request.Operator;
 import picocli.CommandLine.Command;
 
@@ -14,10 +13,15 @@ import picocli.CommandLine.Command;
             "Its specification and its replicas are kept.",
         },
         footer = "  ./holdfast guest stop shop-db")
-final class GuestStop extends GuestChange implements RunsOnNode {
+final class GuestStop extends FollowedChange {
 
     @Override
     protected Operator.Answer ask(Operator operator, String guest) {
         return operator.ask(new OperatorCommand.RequestStop(guest));
+    }
+
+    @Override
+    String await(FollowedRun run) {
+        return run.awaitStop();
     }
 }

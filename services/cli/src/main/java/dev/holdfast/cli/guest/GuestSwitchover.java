@@ -39,8 +39,11 @@ final class GuestSwitchover extends GuestChange {
     @Option(names = "--bandwidth", paramLabel = "SIZE", description = "Memory to send per second, for example 50MiB. Default: the node's limit")
     private String bandwidth;
 
-    @Option(names = "--wait", description = "Show the progress until it has moved, and fail if it stays.")
+    @Option(names = "--wait", description = "Show the progress until it has moved, and fail if it stays. Default at a terminal")
     private boolean waits;
+
+    @Option(names = "--no-wait", description = "At a terminal, return as soon as the cluster has accepted the request.")
+    private boolean returnsAtOnce;
 
     @Option(names = "--cancel", description = "Give up the live migration that is under way.")
     private boolean cancel;
@@ -74,7 +77,7 @@ final class GuestSwitchover extends GuestChange {
         if (live && !operator.canAsk(request(guest))) {
             throw Failure.failed("--live needs the schemas of this release; run 'holdfast schemas register' first");
         }
-        if (cancel || !waits) {
+        if (cancel || !(waits || isAtTerminal() && !returnsAtOnce)) {
             return operator.ask(cancel ? new OperatorCommand.CancelMove(guest) : request(guest));
         }
         try (TransferProgress progress = new TransferProgress(screen())) {

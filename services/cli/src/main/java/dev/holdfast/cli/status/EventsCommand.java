@@ -3,12 +3,14 @@ package dev.holdfast.cli.status;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
+import dev.holdfast.cli.verb.Wide;
 import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.state.Aliases;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.overview.EventFilter;
 import dev.holdfast.view.overview.EventPrinter;
+import dev.holdfast.view.overview.PlainEvents;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Occurrence;
 import dev.holdfast.view.read.Timeline;
@@ -16,9 +18,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The timeline. */
@@ -55,6 +59,9 @@ public final class EventsCommand extends Verb implements TopCommand {
     @Option(names = "--all", description = "Show all events since the cluster was created.")
     private boolean all;
 
+    @Mixin
+    private Wide wide;
+
     @Override
     public Integer call() {
         if (last != null && last < 0) {
@@ -70,10 +77,15 @@ public final class EventsCommand extends Verb implements TopCommand {
                     .sorted(Comparator.comparingLong(Decision::sequence))
                     .toList());
             Predicate<Occurrence> filter = new EventFilter(guest, node, from).acrossRenames(aliases, read);
-            List<Occurrence> past = read.stream().filter(filter).toList();
-            past.subList(Math.max(0, past.size() - limit()), past.size()).forEach(printer::print);
+            boolean isWide = wide.isOn(caller(), screen());
+            PlainEvents plain = new PlainEvents();
+            Function<Occurrence, Stream<Runnable>> lines = each -> isWide
+                    ? Stream.of(() -> printer.print(each))
+                    : plain.next(each).stream().map(summary -> () -> printer.printPlain(each, summary));
+            List<Runnable> past = read.stream().filter(filter).flatMap(lines).toList();
+            past.subList(Math.max(0, past.size() - limit()), past.size()).forEach(Runnable::run);
             while (follow) {
-                timeline.poll(POLL).stream().filter(filter).forEach(printer::print);
+                timeline.poll(POLL).stream().filter(filter).flatMap(lines).forEach(Runnable::run);
             }
             return ExitCode.OK;
         }

@@ -5,6 +5,7 @@ import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Troubles;
+import dev.holdfast.cli.verb.Wide;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.Net;
 import dev.holdfast.core.health.ClusterHealth;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What runs where, and why not. */
@@ -43,6 +45,7 @@ import picocli.CommandLine.Option;
         description = {
             "Show the health of the cluster, its nodes and its guests.",
             "",
+            "At a terminal it shows what is wrong, where guests run, and what a failure would cost. --wide adds:",
             "  LAST BEAT    how long ago another node read this node's newest heartbeat",
             "  REPLICAS     how far each replica lags behind the newest heartbeat of the guest's node",
             "  RPO          the smallest lag in the guest's current run: the data lost if its node fails now",
@@ -69,6 +72,9 @@ public final class StatusCommand extends JournalVerb implements TopCommand, Runs
 
     @Option(names = "--short", description = "Write one sentence; the exit code is 0 only if all is well.")
     private boolean isShort;
+
+    @Mixin
+    private Wide wide;
 
     @Override
     public boolean mayRunOnNode() {
@@ -146,14 +152,17 @@ public final class StatusCommand extends JournalVerb implements TopCommand, Runs
             return ExitCode.OK;
         }
         int width = caller().terminalWidth().getAsInt();
-        Stream.concat(ClusterLines.text(name, overview, when).stream(), notices.stream().map(Notice::sentence))
+        boolean isWide = wide.isOn(caller(), screen());
+        Stream.concat(ClusterLines.text(name, overview, when, isWide).stream(), notices.stream().map(Notice::sentence))
                 .flatMap(line -> Paragraph.lines(Wording.here(line), width, 4).stream())
                 .forEach(screen()::line);
         screen().line("");
-        screen().list(NodeLines.listing(overview), overview.nodes());
+        screen().list(isWide ? NodeLines.listing(overview) : NodeLines.briefListing(overview), overview.nodes());
         screen().line("");
         if (overview.guests().isEmpty()) {
             screen().line(Wording.here("No guests. './holdfast guest add infra/examples/guest.yaml' adds one."));
+        } else if (!isWide) {
+            screen().list(GuestLines.briefListing(overview), overview.guests());
         } else {
             screen().list(GuestLines.listing(overview), overview.guests());
             screen().line("");

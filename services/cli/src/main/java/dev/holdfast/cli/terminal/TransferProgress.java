@@ -24,6 +24,10 @@ public final class TransferProgress implements ProgressListener.Transfer {
         this(screen.err(), Terminal.isPresent(), System::nanoTime);
     }
 
+    public TransferProgress(Screen screen, boolean isTerminal) {
+        this(screen.err(), isTerminal, System::nanoTime);
+    }
+
     TransferProgress(PrintWriter err, boolean isTerminal, LongSupplier nanos) {
         this.err = err;
         this.isTerminal = isTerminal;

@@ -15,7 +15,12 @@ import org.jspecify.annotations.NullMarked;
  * @param node empty unless the command runs in a node's process
  */
 @NullMarked
-public record Caller(Map<String, String> environment, Path workingFolder, IntSupplier terminalWidth, BooleanSupplier hasTerminal, Optional<WarmNode> node) {
+public record Caller(
+        Map<String, String> environment,
+        Path workingFolder,
+        IntSupplier terminalWidth,
+        BooleanSupplier hasTerminal,
+        Optional<WarmNode> node) {
     public static Caller ofThisProcess() {
         return new Caller(System.getenv(), Path.of(""), Terminal::width, Terminal::isPresent, Optional.empty());
     }

@@ -6,14 +6,18 @@ import dev.holdfast.operations.request.Operator;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.output.Fields;
 import dev.holdfast.view.output.Screen;
+import dev.holdfast.view.output.Wording;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.Host;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** Options of every command that changes the cluster through its log, and how the answer is shown. */
 public final class Change {
+
+    private static final Pattern PLAIN_BEGINNING = Pattern.compile("(the|guest|node|alerts|every|nobody|no|[a-z]+ing|[a-z]+ed) ");
 
     @Option(
             names = "--who",
@@ -63,12 +67,19 @@ public final class Change {
             fields.and("atNextStart", NextStart.withOneMachine(atNextStart));
         }
         if (answer.accepted() || screen.isJson()) {
-            screen.result(PlainText.line(answer.text()) + (atNextStart.isEmpty()
-                    ? "" : "; takes effect at the next start: " + String.join(", ", atNextStart)), fields);
+            screen.result(sentence(answer) + (atNextStart.isEmpty()
+                    ? "" : " This takes effect at the next start: " + String.join(", ", atNextStart) + "."), fields);
         } else {
             screen.progress("holdfast: refused: " + PlainText.line(answer.text()));
         }
         return answer.accepted() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** A name keeps its small letter. */
+    private static String sentence(Operator.Answer answer) {
+        String text = PlainText.line(answer.text());
+        boolean beginsWithName = text.isEmpty() || !PLAIN_BEGINNING.matcher(text).lookingAt() || text.startsWith(answer.target() + " ");
+        return (beginsWithName ? text : Wording.capitalized(text)) + (text.endsWith(".") ? "" : ".");
     }
 
     public static Fields fields(Operator.Answer answer) {

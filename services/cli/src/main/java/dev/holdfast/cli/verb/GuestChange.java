@@ -20,7 +20,12 @@ public abstract class GuestChange extends ChangingVerb {
     public final Integer call() {
         try (ClusterAccess access = access()) {
             weigh(access, guest);
-            return Change.show(screen(), ask(change.operator(access), guest));
+            return show(access, guest, ask(change.operator(access), guest));
         }
+    }
+
+    /** Returns the exit code. */
+    protected int show(ClusterAccess access, String name, Operator.Answer answer) {
+        return Change.show(screen(), answer);
     }
 }

@@ -19,6 +19,7 @@ import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.journal.JournalSource;
 import dev.holdfast.view.output.Fields;
+import dev.holdfast.view.output.OutputFormat;
 import dev.holdfast.view.output.Screen;
 import dev.holdfast.view.read.ClusterAccess;
 import java.nio.file.Path;
@@ -109,6 +110,11 @@ public abstract class Verb implements Callable<Integer> {
 
     protected final ClusterAccess accessTo(LocalCluster local) {
         return LocalAccess.to(local, caller().environment(), caller().node());
+    }
+
+    /** Whether a person reads the output as it comes. */
+    protected final boolean isAtTerminal() {
+        return root().format() == OutputFormat.TEXT && caller().hasTerminal().getAsBoolean();
     }
 
     protected final Caller caller() {

@@ -79,9 +79,7 @@ public final class AvailableActions {
             case PROVE ->
                 fits(Act.BACK_UP, guest) && guest.backupsOrNone().newest().isPresent();
             case ACCEPT_LOSS ->
-                guest.isWanted()
-                        && guest.waiting() != null
-                        && guest.waiting().reason().contains("accept the loss");
+                guest.isWanted() && guest.waiting() != null && guest.waiting().endsWithAcceptedLoss();
             default -> false;
         };
     }

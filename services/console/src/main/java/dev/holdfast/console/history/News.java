@@ -2,6 +2,7 @@ package dev.holdfast.console.history;
 
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.live.Reading;
+import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.view.read.Occurrence;
 import java.util.Optional;
 
@@ -12,7 +13,8 @@ public final class News {
 
     public static boolean is(Occurrence event) {
         return !(event instanceof Occurrence.Decided decided)
-                || Lanes.isNews(decided.decision().event());
+                || Lanes.isNews(decided.decision().event())
+                        && !(decided.decision().event() instanceof NodeEvent.NodeChecked);
     }
 
     static Optional<Occurrence.Decided> newest(Reading reading) {

@@ -1,5 +1,6 @@
 package dev.holdfast.console.page;
 
+import dev.holdfast.view.overview.PlainEvents;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Instant;
 
@@ -16,7 +17,7 @@ public record EventRow(String id, Instant at, Sentence sentence, Long decision) 
         return new EventRow(
                 decision == null ? "command-" + event.offset() : "event-" + decision,
                 event.at(),
-                Sentence.of(event.entity(), situation.masked(event.summary())),
+                Sentence.of(event.entity(), situation.masked(PlainEvents.summary(event))),
                 decision);
     }
 }

@@ -40,9 +40,8 @@ public record Verdict(String tone, String old, String sentence, String detail, I
                     loss(situation.overview()));
         }
         OpenProblem worst = situation.needs().getFirst();
-        boolean hasNoSpare = health.findings().stream()
-                .anyMatch(finding ->
-                        finding.area() == Finding.Area.NODE && finding.says().endsWith("voter may fail"));
+        boolean hasNoSpare = situation.overview().nodes().stream()
+                .anyMatch(node -> ClusterHealth.isLastSpare(situation.state(), node));
         String sentence = situation.masked(worst.title())
                 + (hasNoSpare ? ", and no other " + voter(situation.state()) + " may fail." : ".");
         // Planned work comes first, even before a failure.

@@ -150,12 +150,16 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         }
     }
 
+    /** Whether that voter is away, and no other may fail until it is back. */
+    public static boolean isLastSpare(ClusterState state, NodeState node) {
+        return state.settings() != null && !node.isLive() && state.isVoter(node.name())
+                && state.liveVoters() == Majority.of(state.settings().voters().size());
+    }
+
     private static void node(ClusterState state, NodeState node, List<Finding> findings) {
         String name = node.name();
         if (!node.isLive()) {
-            int voters = state.settings().voters().size();
-            boolean isLastSpare = state.isVoter(name) && state.liveVoters() == Majority.of(voters);
-            String spare = isLastSpare ? "; until it is back no other voter may fail" : "";
+            String spare = isLastSpare(state, node) ? "; until it is back no other voter may fail" : "";
             findings.add(OnPromises.of(state, node)
                     .map(promised -> promised.finding(!state.guestsOn(name).isEmpty(), spare))
                     .orElseGet(() -> Finding.warning(

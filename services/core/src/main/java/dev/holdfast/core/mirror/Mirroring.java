@@ -372,9 +372,8 @@ public final class Mirroring {
             return new Step(stays.duty().afterFailure(next, now), stays.actions())
                     .and(new MirrorAction.GiveUpMigration(next.node(), next.node() + ": " + failure));
         }
-        boolean isStillWanted = successor(link)
-                .filter(node -> node.name().equals(next.node()))
-                .isPresent();
+        boolean isStillWanted =
+                successor(link).filter(node -> node.name().equals(next.node())).isPresent();
         if (!isStillWanted || isDamaged()) {
             return stays;
         }

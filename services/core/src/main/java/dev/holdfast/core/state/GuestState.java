@@ -97,8 +97,21 @@ public record GuestState(
 
     /** A GuestWaiting in force. */
     public record Waiting(String reason, List<String> refused, String reasonKey) {
+
+        /** Each may stand within another reason. */
+        static final List<String> OF_A_LOSS = List.of(
+                "both-volumes-away", "later-replica-refused", "former-target-ahead", "rule-keeps-newer-replica", "loss-too-large",
+                "damaged-in-cold-start", "writer-stopped", "writer-awaited", "writer-replaced");
+
         public Waiting {
             refused = List.copyOf(refused);
+        }
+
+        /** Whether a person can end the wait by accepting a loss. Before rules 4 a reason had no code, and its words are frozen. */
+        public boolean endsWithAcceptedLoss() {
+            return reasonKey == null
+                    ? reason.contains("accept the loss")
+                    : OF_A_LOSS.stream().anyMatch(code -> reasonKey.contains("#" + code + "("));
         }
 
         /** One that was decided before rules 4. */
@@ -211,8 +224,14 @@ public record GuestState(
      * copy, no earlier one counts: a person may have changed the volume.
      */
     public Optional<String> onlyHolder() {
+        Set<String> holders = holdersOfNewestData();
+        return holders.stream().findFirst().filter(_ -> holders.size() == 1);
+    }
+
+    /** The nodes that have all that its last run wrote, in the order of their names. */
+    public Set<String> holdersOfNewestData() {
         if (lastWriter == null) {
-            return Optional.empty();
+            return Set.of();
         }
         Set<String> holders = new TreeSet<>();
         boolean hasVolume = hasNewestVolumeOn(lastWriter.node());
@@ -226,7 +245,7 @@ public record GuestState(
         if (!isDrained || plan.lastCopy().isOfDrain()) {
             replicas.keySet().stream().filter(this::hasFinalSnapshotOn).forEach(holders::add);
         }
-        return holders.stream().findFirst().filter(_ -> holders.size() == 1);
+        return holders;
     }
 
     public boolean hasUnsavedDataOn(String node) {

@@ -58,7 +58,11 @@ final class CommandCall implements WarmNode {
         // Whatever has failed before the log was read may be due to this node, so the caller finds that out by itself.
         boolean isAnswer = code.isPresent() && hasRead && code.getAsInt() != ExitCode.NO_ANSWER;
         if (isConfirmed.getNow(false) || isAnswer && commit()) {
-            send(Frame.EXIT, ByteBuffer.allocate(Integer.BYTES).putInt(code.orElseThrow()).array());
+            send(
+                    Frame.EXIT,
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .putInt(code.orElseThrow())
+                            .array());
         }
     }
 
@@ -127,7 +131,10 @@ final class CommandCall implements WarmNode {
 
     @Override
     public List<String> liveVoters() {
-        return node.watch().nodes().values().stream().filter(NodeState::isLive).map(NodeState::name).toList();
+        return node.watch().nodes().values().stream()
+                .filter(NodeState::isLive)
+                .map(NodeState::name)
+                .toList();
     }
 
     @Override
@@ -164,7 +171,12 @@ final class CommandCall implements WarmNode {
             byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
             text.setLength(0);
             if (bytes.length > 0) {
-                send(frame, ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array());
+                send(
+                        frame,
+                        ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                                .putInt(bytes.length)
+                                .put(bytes)
+                                .array());
             }
         }
 

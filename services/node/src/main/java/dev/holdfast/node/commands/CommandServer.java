@@ -73,9 +73,11 @@ public final class CommandServer implements AutoCloseable {
         try (caller) {
             Invocation invocation;
             try (SocketDeadline _ = new SocketDeadline(caller, INVOCATION_WITHIN)) {
-                invocation = Invocation.read(new DataInputStream(new BufferedInputStream(Channels.newInputStream(caller))), ownCode);
+                invocation = Invocation.read(
+                        new DataInputStream(new BufferedInputStream(Channels.newInputStream(caller))), ownCode);
             }
-            Optional<CommandRunner> runner = ServiceLoader.load(CommandRunner.class).findFirst();
+            Optional<CommandRunner> runner =
+                    ServiceLoader.load(CommandRunner.class).findFirst();
             if (runner.isPresent()) {
                 new CommandCall(node, caller).run(invocation, runner.get());
             }

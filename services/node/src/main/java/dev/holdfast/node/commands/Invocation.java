@@ -19,7 +19,12 @@ import java.util.Map;
  * @param terminalWidth 0 if the terminal does not say, and {@link #NO_TERMINAL} without one
  */
 public record Invocation(
-        String code, String home, Path workingFolder, int terminalWidth, List<String> arguments, Map<String, String> environment) {
+        String code,
+        String home,
+        Path workingFolder,
+        int terminalWidth,
+        List<String> arguments,
+        Map<String, String> environment) {
     public static final int NO_TERMINAL = -1;
     /** The name of the node's endpoint. */
     public static final String ENDPOINT = "commands";
@@ -28,8 +33,13 @@ public record Invocation(
 
     /** Of this process. An update replaces the jar, and the node runs the old one until its reload. */
     public static String ownCode() {
-        File jar = new File(URI.create(Invocation.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        return String.join(" ", System.getProperty("user.name"), Long.toString(jar.length()), Long.toString(jar.lastModified()));
+        File jar = new File(URI.create(Invocation.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        return String.join(
+                " ", System.getProperty("user.name"), Long.toString(jar.length()), Long.toString(jar.lastModified()));
     }
 
     public void write(DataOutputStream out) throws IOException {

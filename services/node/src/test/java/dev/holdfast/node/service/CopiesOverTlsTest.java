@@ -13,6 +13,10 @@ import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.messaging.security.AccessList;
 import dev.holdfast.messaging.security.Credentials;
 import dev.holdfast.messaging.security.PeerTls;
+import dev.holdfast.replication.datapath.ControlChannel;
+import dev.holdfast.replication.datapath.IncomingMirror;
+import dev.holdfast.replication.datapath.MirrorLaunch;
+import dev.holdfast.replication.datapath.MirrorProcess;
 import dev.holdfast.replication.transfer.Admission;
 import dev.holdfast.replication.transfer.Hello;
 import dev.holdfast.replication.transfer.InFlightReceives;
@@ -20,6 +24,7 @@ import dev.holdfast.replication.transfer.ReplicaServer;
 import dev.holdfast.replication.transfer.Tunnel;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.Route;
+import dev.holdfast.replication.transport.TcpConnection;
 import dev.holdfast.replication.transport.TcpRoute;
 import dev.holdfast.replication.transport.TlsRoute;
 import dev.holdfast.storage.promotion.ReplicaFloors;
@@ -35,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +88,39 @@ class CopiesOverTlsTest {
         assertThat(ask(from(a), "c", ISSUED)).isEqualTo("node a may not send in the name of another node");
         assertThat(ask(route(a.of(ServiceName.HEARTBEAT), "b"), "a", ISSUED)).startsWith("replicas are accepted only over TLS");
         assertThat(ask(plain, "a", ISSUED)).startsWith("replicas are accepted only over TLS");
+    }
+
+    @Test
+    void aMirrorProcessProvesWhoHasConnectedAndItsNodeAdmitsAsForAReplica(@TempDir Path run) throws IOException {
+        Credentials.Certificate own = (Credentials.Certificate) b.of(ServiceName.REPLICATION);
+        MirrorProcess process = new MirrorProcess(new MirrorLaunch(run, FIRST, Optional.of(own), _ -> { }));
+        Tunnel.Taker taker = new Tunnel.Taker() {
+            @Override
+            public Optional<Connection> handOver(TcpConnection arrived) throws IOException {
+                return IncomingMirror.handOver(arrived, process);
+            }
+
+            @Override
+            public Runnable take(Tunnel.Request request, Tunnel tunnel) throws IOException {
+                throw new IOException(tunnel.connection() instanceof IncomingMirror ? ADMITTED : "it was not handed over");
+            }
+        };
+        Admission admission = new Admission(Optional.of(new PeerTls(own)), () -> ISSUED);
+        try (ReplicaServer handing = ReplicaServer.start(
+                new ReplicaServer.Config(new InetSocketAddress("127.0.0.1", 0), "b", FIRST, PATIENCE, admission), null,
+                ReplicaFloors.open(run.resolve("floors")), new InFlightReceives(), taker, _ -> { })) {
+            Route tcp = new TcpRoute(new InetSocketAddress("127.0.0.1", handing.port()));
+            NodeSecrets a = secrets.machine("a");
+            Function<ServiceName, Route> as =
+                    service -> new TlsRoute(tcp, new PeerTls(a.of(service), ControlChannel.TLS_PROTOCOL), "b", PATIENCE);
+
+            assertThat(ask(as.apply(ServiceName.REPLICATION), "a", ISSUED)).isEqualTo(ADMITTED);
+            assertThat(ask(as.apply(ServiceName.REPLICATION), "c", ISSUED)).endsWith("in the name of another node");
+            assertThat(ask(as.apply(ServiceName.HEARTBEAT), "a", ISSUED)).startsWith("replicas are accepted only over TLS");
+            assertThat(ask(tcp, "a", ISSUED)).startsWith("replicas are accepted only over TLS");
+        } finally {
+            process.close();
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.holdfast.core.event.GuestEvent.GuestOrder;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.promise.HeartbeatNotice;
 import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.state.ClusterState;
@@ -92,8 +93,12 @@ final class GuardedServices implements AutoCloseable {
 
     /** How its replication is reached, and reaches that of the other nodes. */
     record Network(
-            InetSocketAddress listen, Admission admission, SnapshotSender sender, Function<String, Route> routes,
-            Function<String, MirrorRoute> mirrorRoutes, Optional<Credentials.Certificate> certificate) {}
+            InetSocketAddress listen,
+            Admission admission,
+            SnapshotSender sender,
+            Function<String, Route> routes,
+            Function<String, MirrorRoute> mirrorRoutes,
+            Optional<Credentials.Certificate> certificate) {}
 
     private final String node;
     private final NodeFolder folder;
@@ -106,6 +111,7 @@ final class GuardedServices implements AutoCloseable {
     private final List<GuestOrder> given = new ArrayList<>();
     private MockConsumer<byte[], byte[]> ofRecovery;
     private MockConsumer<byte[], byte[]> ofReplication;
+    private final Thread heartbeats = Thread.ofPlatform().daemon().unstarted(this::acknowledgeHeartbeats);
     private long startsEnd;
     private volatile RecoveryService recovery;
     private ReplicationService replication;
@@ -137,6 +143,17 @@ final class GuardedServices implements AutoCloseable {
         guard = connect();
         await(() -> "an armed guard", () -> guard.isArmed(LIFE) || arm());
         begin();
+        heartbeats.start();
+    }
+
+    /** No mirror begins while the guard takes the log for silent. */
+    private void acknowledgeHeartbeats() {
+        for (long seq = 2; !Thread.currentThread().isInterrupted(); seq++) {
+            guard.beforeHeartbeat(
+                    LIFE, new HeartbeatNotice(seq, seq - 1, LEASE, new PromiseTimes(LEASE, LEASE, LEASE, WD)));
+            guard.feed(LIFE, new TimeLeft(SystemClock.INSTANCE.read(), LEASE), WD);
+            LockSupport.parkNanos(Timing.FAST.beat().toNanos());
+        }
     }
 
     /** One lease outlasts the test. A guard whose lease ends kills the process that armed it. */
@@ -189,8 +206,18 @@ final class GuardedServices implements AutoCloseable {
                 storage.driver(),
                 ReplicaFloors.open(folder.machine().resolve("replica-floors")),
                 network.sender(),
-                new Peers(this::nodes, () -> log.state().get().guests().values(), network.routes(), network.mirrorRoutes(), PATIENCE, 0),
-                new MirrorProcess(new MirrorLaunch(folder.run(), LIFE, network.certificate(), process -> guard.addHelper(process).orThrow())),
+                new Peers(
+                        this::nodes,
+                        () -> log.state().get().guests().values(),
+                        network.routes(),
+                        network.mirrorRoutes(),
+                        PATIENCE,
+                        0),
+                new MirrorProcess(new MirrorLaunch(
+                        folder.run(),
+                        LIFE,
+                        network.certificate(),
+                        process -> guard.addHelper(process).orThrow())),
                 () -> nodes().stream()
                         .map(NodeState::name)
                         .filter(other -> !other.equals(node))
@@ -295,6 +322,7 @@ final class GuardedServices implements AutoCloseable {
 
     @Override
     public void close() {
+        heartbeats.interrupt();
         recovery.close();
         replication.close();
         guard.list().orThrow().forEach(left -> guard.stop(left.guest(), left.epoch(), Duration.ZERO));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.holdfast.host.process.Command;
 
 /**
  * What a mirror costs a write, without an emulated processor: {@code qemu-io} writes to a plain file, through the relay of a
@@ -44,7 +44,10 @@ class MirrorWriteBenchmark {
             new Load("a write of 4 KiB", 6000, step -> Stream.of(small(step))),
             new Load("a write and a flush", 1000, step -> Stream.of(small(step), "flush")),
             new Load("eight writes and a flush", 500, step -> eight(step, MirrorWriteBenchmark::small, "flush")),
-            new Load("8 MiB of sequential writes", 24, step -> eight(step, "aio_write -q -P 7 %dM 1M"::formatted, "aio_flush")));
+            new Load(
+                    "8 MiB of sequential writes",
+                    24,
+                    step -> eight(step, "aio_write -q -P 7 %dM 1M"::formatted, "aio_flush")));
 
     private static String small(int block) {
         return "write -q -P 7 %dk 4k".formatted(4 * block);
@@ -66,7 +69,10 @@ class MirrorWriteBenchmark {
             // A boot sector that halts.
             Files.write(
                     nodes.volume().resolve("system.raw"),
-                    ByteBuffer.allocate(1 << 20).putInt(0xfaf4ebfd).putShort(510, (short) 0x55aa).array());
+                    ByteBuffer.allocate(1 << 20)
+                            .putInt(0xfaf4ebfd)
+                            .putShort(510, (short) 0x55aa)
+                            .array());
             nodes.startHere(folder);
             nodes.awaitNodes();
             nodes.declare(TwoNodes.spec("""
@@ -85,14 +91,20 @@ class MirrorWriteBenchmark {
         shell("for file in plain own bare remote; do head -c 256M /dev/zero > $file.raw; done; sync");
         Files.writeString(folder.resolve("keys.psk"), "qemu:" + "5a".repeat(32) + "\n");
         int port = TwoNodes.freePort();
-        shell("taskset -c %s qemu-nbd --fork -t --pid-file $PWD/nbd.pid -f raw -b 127.0.0.1 -p %d --object %s --tls-creds tls %s"
-                .formatted(TwoNodes.processorOf("b"), port, credentials("server"), "$PWD/remote.raw > /dev/null 2>&1"));
-        Path relay = MachineSockets.of(new NodeFolder(folder.resolve("a")).run(), TwoNodes.GUEST).relay();
+        shell(
+                "taskset -c %s qemu-nbd --fork -t --pid-file $PWD/nbd.pid -f raw -b 127.0.0.1 -p %d --object %s --tls-creds tls %s"
+                        .formatted(
+                                TwoNodes.processorOf("b"),
+                                port,
+                                credentials("server"),
+                                "$PWD/remote.raw > /dev/null 2>&1"));
+        Path relay = MachineSockets.of(new NodeFolder(folder.resolve("a")).run(), TwoNodes.GUEST)
+                .relay();
         Map<String, String> disks = new LinkedHashMap<>();
         disks.put("plain", "plain.raw");
         disks.put("mirror", QUORUM.formatted("own.raw", """
-                {"driver":"nbd","server":{"type":"unix","path":"%s"},"export":"%d-disk0"}"""
-                .formatted(relay, nodes.guest().runners().getFirst().epoch())));
+                {"driver":"nbd","server":{"type":"unix","path":"%s"},"export":"%d-disk0"}""".formatted(
+                        relay, nodes.guest().runners().getFirst().epoch())));
         disks.put("bare", QUORUM.formatted("bare.raw", """
                 {"driver":"nbd","server":{"type":"inet","host":"127.0.0.1","port":"%d"},"tls-creds":"tls"}""".formatted(port)));
         try {
@@ -121,12 +133,15 @@ class MirrorWriteBenchmark {
     private double measure(Load load, String disk) throws IOException {
         shell("sync");
         long idle = nanosFor(Stream.empty(), disk);
-        return (nanosFor(IntStream.range(0, load.steps()).boxed().flatMap(load.step()::apply), disk) - idle) / 1e3 / load.steps();
+        return (nanosFor(IntStream.range(0, load.steps()).boxed().flatMap(load.step()::apply), disk) - idle)
+                / 1e3
+                / load.steps();
     }
 
     /** It ends by a signal, because an orderly end would flush. */
     private long nanosFor(Stream<String> commands, String disk) throws IOException {
-        List<String> command = new ArrayList<>(List.of("taskset", "-c", TwoNodes.processorOf("a"), "qemu-io", "-t", "writeback"));
+        List<String> command =
+                new ArrayList<>(List.of("taskset", "-c", TwoNodes.processorOf("a"), "qemu-io", "-t", "writeback"));
         command.addAll(List.of("--object", credentials("client"), "-f", "raw", disk));
         Stream.concat(commands, Stream.of("sigraise 9")).forEach(each -> command.addAll(List.of("-c", each)));
         long began = System.nanoTime();
@@ -143,7 +158,8 @@ class MirrorWriteBenchmark {
     private static void print(String what, List<Double> rounds) {
         List<Double> sorted = rounds.stream().sorted().toList();
         System.out.printf(
-                "measured: %s: %.0f us (%.0f to %.0f)%n", what, sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
+                "measured: %s: %.0f us (%.0f to %.0f)%n",
+                what, sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
     }
 
     private String credentials(String endpoint) {

@@ -76,7 +76,12 @@ final class NodeOnFolderLog {
             return tls.isPresent() ? new TlsRoute(plain, tls.get(), other, limit) : plain;
         };
         Function<String, MirrorRoute> mirrorRoutes = other -> new MirrorRoute(
-                addresses.get(other).getHostString(), null, addresses.get(other).getPort(), null, tls.isPresent(), limit);
+                addresses.get(other).getHostString(),
+                null,
+                addresses.get(other).getPort(),
+                null,
+                tls.isPresent(),
+                limit);
         RoutedSender sender = new RoutedSender(
                 node,
                 GuardedServices.LIFE,
@@ -95,7 +100,8 @@ final class NodeOnFolderLog {
                         folder,
                         storage,
                         log,
-                        new GuardedServices.Network(addresses.get(node), admission, sender, routes, mirrorRoutes, certificate));
+                        new GuardedServices.Network(
+                                addresses.get(node), admission, sender, routes, mirrorRoutes, certificate));
                 ReadinessWatch _ = services.watchReadiness()) {
             while (Files.notExists(shared.resolve("end")) && Files.exists(shared)) {
                 for (Decision decision : records.read()) {

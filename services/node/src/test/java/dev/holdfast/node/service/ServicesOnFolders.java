@@ -47,8 +47,8 @@ final class ServicesOnFolders implements AutoCloseable {
                         Admission.ANYONE,
                         (_, _, _, _) -> new SnapshotSender.Sent.Arrived(0),
                         _ -> null,
- _ -> null,
- Optional.empty()));
+                        _ -> null,
+                        Optional.empty()));
     }
 
     void give(GuestOrder order) {

@@ -66,13 +66,17 @@ public final class ControlChannel implements Closeable {
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
             out.writeObject(message);
         }
-        byte[] frame = ByteBuffer.allocate(Integer.BYTES + bytes.size()).putInt(bytes.size()).put(bytes.toByteArray()).array();
+        byte[] frame = ByteBuffer.allocate(Integer.BYTES + bytes.size())
+                .putInt(bytes.size())
+                .put(bytes.toByteArray())
+                .array();
         socket.output().write(frame);
     }
 
     <T> T read(Class<T> type) throws IOException {
         DataInputStream frame = new DataInputStream(socket.input());
-        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(frame.readNBytes(frame.readInt())))) {
+        try (ObjectInputStream in =
+                new ObjectInputStream(new ByteArrayInputStream(frame.readNBytes(frame.readInt())))) {
             in.setObjectInputFilter(CLASSES);
             return type.cast(in.readObject());
         } catch (ClassNotFoundException | ClassCastException foreign) {
@@ -83,7 +87,8 @@ public final class ControlChannel implements Closeable {
     /** Why a connection has failed, for people. */
     public static String reason(Throwable failed) {
         return switch (failed) {
-            case ExecutionException _, CompletionException _ when failed.getCause() != null -> reason(failed.getCause());
+            case ExecutionException _, CompletionException _
+            when failed.getCause() != null -> reason(failed.getCause());
             case EOFException _, SocketException _, ClosedChannelException _ -> "the connection ended";
             case Exception other -> Failure.describe(other);
             default -> failed.toString();

@@ -54,7 +54,8 @@ final class ControlServer {
 
     private ControlChannel.Result invoke(ControlChannel.Call call) throws IOException {
         try {
-            return new ControlChannel.Result(Objects.requireNonNull(METHODS.get(call.method())).invoke(path, call.arguments()), null);
+            return new ControlChannel.Result(
+                    Objects.requireNonNull(METHODS.get(call.method())).invoke(path, call.arguments()), null);
         } catch (InvocationTargetException failed) {
             return new ControlChannel.Result(null, ControlChannel.reason(failed.getTargetException()));
         } catch (IllegalAccessException | RuntimeException foreign) {

@@ -53,7 +53,8 @@ public final class IncomingMirror implements Connection {
     }
 
     /** Begins the session of a tunnel that the node has admitted. Returns what the node does after its answer. */
-    public static Runnable begin(Tunnel tunnel, DataPath.Session session, WriteLogPlace place, MirrorProcess to) throws IOException {
+    public static Runnable begin(Tunnel tunnel, DataPath.Session session, WriteLogPlace place, MirrorProcess to)
+            throws IOException {
         if (tunnel.connection() instanceof IncomingMirror handed) {
             handed.process.beginSession(session, handed.arrived.number(), place);
             return () -> {};
@@ -61,7 +62,8 @@ public final class IncomingMirror implements Connection {
         IncomingMirror relayed = to.incoming();
         try {
             relayed.channel.write(new ControlChannel.Relayed());
-            relayed.process.beginSession(session, relayed.channel.read(ControlChannel.Arrived.class).number(), place);
+            relayed.process.beginSession(
+                    session, relayed.channel.read(ControlChannel.Arrived.class).number(), place);
             relayed.output().write(0);
             return () -> relayed.relay(tunnel);
         } catch (IOException failed) {
@@ -78,7 +80,8 @@ public final class IncomingMirror implements Connection {
 
     private void copy(InputStream from, OutputStream to, Tunnel tunnel) {
         byte[] bytes = new byte[BUFFER];
-        try (tunnel; channel) {
+        try (tunnel;
+                channel) {
             for (int read = from.read(bytes); read >= 0; read = from.read(bytes)) {
                 to.write(bytes, 0, read);
                 to.flush();

@@ -93,7 +93,9 @@ final class LocalDataPath implements DataPath {
 
     @Override
     public Map<String, BitSet> settle(Run run, long generation) throws IOException {
-        return link(run, generation).orElseThrow(() -> new IOException("its mirror has ended")).settle();
+        return link(run, generation)
+                .orElseThrow(() -> new IOException("its mirror has ended"))
+                .settle();
     }
 
     @Override
@@ -151,7 +153,8 @@ final class LocalDataPath implements DataPath {
             minimumEpochs.merge(volume, epoch, Math::max);
         }
         List<MirrorSession> older = sessions.entrySet().stream()
-                .filter(each -> each.getKey().volume().equals(volume) && each.getKey().epoch() < epoch)
+                .filter(each ->
+                        each.getKey().volume().equals(volume) && each.getKey().epoch() < epoch)
                 .map(Map.Entry::getValue)
                 .toList();
         older.forEach(MirrorSession::cut);

@@ -20,8 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigDef;
 import org.slf4j.Logger;
 
 /**
@@ -29,7 +27,8 @@ import org.slf4j.Logger;
  *
  * @param certificate of the node's replication; empty in a cluster without access control
  */
-public record MirrorLaunch(Path runFolder, Incarnation incarnation, Optional<Credentials.Certificate> certificate, Guard guard) {
+public record MirrorLaunch(
+        Path runFolder, Incarnation incarnation, Optional<Credentials.Certificate> certificate, Guard guard) {
     /** Says who has started a process. */
     private static final String VARIABLE = "HOLDFAST_MIRROR_OF";
 
@@ -37,7 +36,8 @@ public record MirrorLaunch(Path runFolder, Incarnation incarnation, Optional<Cre
     private static final List<String> OPTIONS = List.of(
             "-Xms8m",
             "-Xmn4m",
-            // Only reserved. Each disk of each mirror takes about 1 MiB, and a terabyte that is written all over 2 MiB more.
+            // Only reserved. Each disk of each mirror takes about 1 MiB, and a terabyte that is written all over 2 MiB
+            // more.
             "-Xmx256m",
             "-Xss256k",
             "-XX:+UseSerialGC",
@@ -50,18 +50,24 @@ public record MirrorLaunch(Path runFolder, Incarnation incarnation, Optional<Cre
             "-Dslf4j.internal.verbosity=ERROR",
             SmallJvm.FORK);
 
-    /** One class of each jar that it needs. Of Kafka's, it uses the reader of PEM files. */
-    private static final List<Class<?>> LIBRARIES = List.of(
-            MirrorMain.class,
-            Incarnation.class,
-            NativeSocket.class,
-            PidFile.class,
-            Change.class,
-            MachineSockets.class,
-            SshSettings.class,
-            PeerTls.class,
-            ConfigDef.class,
-            Logger.class);
+    /**
+     * One class of each jar that it needs: an open jar costs memory. The last ones read certificates and the access list.
+     * {@code CopiesOverTlsTest} fails if one is missing.
+     */
+    private static final List<String> LIBRARIES = List.of(
+            MirrorMain.class.getName(),
+            Incarnation.class.getName(),
+            NativeSocket.class.getName(),
+            PidFile.class.getName(),
+            Change.class.getName(),
+            MachineSockets.class.getName(),
+            SshSettings.class.getName(),
+            Logger.class.getName(),
+            PeerTls.class.getName(),
+            "org.apache.kafka.common.config.ConfigDef",
+            "com.fasterxml.jackson.annotation.JsonValue",
+            "com.fasterxml.jackson.core.JsonParser",
+            "com.fasterxml.jackson.databind.JsonNode");
 
     /** The node's guard. */
     public interface Guard {
@@ -71,10 +77,16 @@ public record MirrorLaunch(Path runFolder, Incarnation incarnation, Optional<Cre
 
     /** It keeps the node's priority, because guests wait for it. */
     ProcessIdentity start() throws IOException {
-        List<String> command = new ArrayList<>(List.of(JavaProgram.ofThisProcess().java().toString()));
+        List<String> command =
+                new ArrayList<>(List.of(JavaProgram.ofThisProcess().java().toString()));
         command.addAll(OPTIONS);
-        command.addAll(List.of("-cp", classPath(), MirrorMain.class.getName(), runFolder.toAbsolutePath().toString()));
-        certificate.ifPresent(own -> command.addAll(List.of(own.identity().toString(), own.authority().toString())));
+        command.addAll(List.of(
+                "-cp",
+                classPath(),
+                MirrorMain.class.getName(),
+                runFolder.toAbsolutePath().toString()));
+        certificate.ifPresent(own -> command.addAll(
+                List.of(own.identity().toString(), own.authority().toString())));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -86,17 +98,29 @@ public record MirrorLaunch(Path runFolder, Incarnation incarnation, Optional<Cre
 
     /** Whether this release has started that process for this incarnation. */
     boolean hasStarted(ProcessIdentity process) {
-        return Markers.valueOf(process.pid(), VARIABLE).filter(starter()::equals).isPresent();
+        return Markers.valueOf(process.pid(), VARIABLE)
+                .filter(starter()::equals)
+                .isPresent();
     }
 
     private String starter() {
         return incarnation + " " + Releases.CURRENT;
     }
 
-    private static String classPath() {
-        return LIBRARIES.stream()
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation().toString())
-                .map(location -> Path.of(URI.create(location)).toString())
-                .collect(Collectors.joining(File.pathSeparator));
+    private static String classPath() throws IOException {
+        List<String> jars = new ArrayList<>();
+        for (String name : LIBRARIES) {
+            try {
+                Class<?> type = Class.forName(name, false, MirrorLaunch.class.getClassLoader());
+                jars.add(Path.of(URI.create(type.getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toString()))
+                        .toString());
+            } catch (ClassNotFoundException missing) {
+                throw new IOException("the installation lacks " + name, missing);
+            }
+        }
+        return String.join(File.pathSeparator, jars);
     }
 }

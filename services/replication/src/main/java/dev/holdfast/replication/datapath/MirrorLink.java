@@ -169,7 +169,9 @@ final class MirrorLink {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         send(new Change().set(Change.Kind.FLUSH, 0), () -> done.complete(true));
         while (!done.isDone() && !hasFailed()) {
-            done.copy().completeOnTimeout(false, PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS).join();
+            done.copy()
+                    .completeOnTimeout(false, PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
         }
         if (hasFailed()) {
             throw new IOException(failure.get());
@@ -198,7 +200,8 @@ final class MirrorLink {
             while (true) {
                 int answer = tunnel.in().readInt();
                 switch (answer) {
-                    case MirrorSession.FAILED -> throw new IOException(tunnel.in().readUTF());
+                    case MirrorSession.FAILED ->
+                        throw new IOException(tunnel.in().readUTF());
                     case MirrorSession.LEAVING -> leaving = true;
                     case MirrorSession.DURABLE -> durable = confirmed;
                     default -> {

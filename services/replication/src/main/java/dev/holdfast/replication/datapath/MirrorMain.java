@@ -29,7 +29,8 @@ public final class MirrorMain {
                 args.length == 1
                         ? Optional.empty()
                         : Optional.of(new PeerTls(
-                                new Credentials.Certificate(Path.of(args[1]), Path.of(args[2])), ControlChannel.TLS_PROTOCOL)));
+                                new Credentials.Certificate(Path.of(args[1]), Path.of(args[2])),
+                                ControlChannel.TLS_PROTOCOL)));
         Endpoint endpoint = Endpoint.create(Path.of(args[0]), PidFile.MIRROR);
         NativeSocket listening = NativeSocket.listen(endpoint.socket());
         endpoint.publish();

@@ -50,7 +50,9 @@ public final class MirrorProcess {
     private final MirrorLaunch launch;
     private final PidFile pidFile;
     private final DataPath calls = (DataPath) Proxy.newProxyInstance(
-            DataPath.class.getClassLoader(), new Class<?>[] {DataPath.class}, (_, method, arguments) -> call(method, arguments));
+            DataPath.class.getClassLoader(),
+            new Class<?>[] {DataPath.class},
+            (_, method, arguments) -> call(method, arguments));
     private volatile @Nullable Running running;
     private long wantedAt = System.nanoTime();
     private boolean closed;
@@ -155,7 +157,8 @@ public final class MirrorProcess {
         ControlChannel unused = process.idle().poll();
         ControlChannel channel = unused == null ? open(process) : unused;
         ControlChannel.Result result;
-        try (SocketDeadline _ = STATUS_CALLS.contains(call.method()) ? new SocketDeadline(channel, STATUS_WITHIN) : null) {
+        try (SocketDeadline _ =
+                STATUS_CALLS.contains(call.method()) ? new SocketDeadline(channel, STATUS_WITHIN) : null) {
             channel.write(call);
             result = channel.read(ControlChannel.Result.class);
         } catch (IOException failed) {
@@ -217,7 +220,9 @@ public final class MirrorProcess {
 
     private void end(Running process) throws IOException {
         kill(process.identity());
-        for (ControlChannel channel = process.idle().poll(); channel != null; channel = process.idle().poll()) {
+        for (ControlChannel channel = process.idle().poll();
+                channel != null;
+                channel = process.idle().poll()) {
             channel.close();
         }
         synchronized (this) {

@@ -32,7 +32,8 @@ final class MirrorSession {
     private final Tunnel tunnel;
     private final WriteLog log;
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final Thread syncer = Thread.ofPlatform().daemon().name("mirror-syncs").unstarted(this::syncAhead);
+    private final Thread syncer =
+            Thread.ofPlatform().daemon().name("mirror-syncs").unstarted(this::syncAhead);
     private volatile @Nullable TwinFeed twin;
     private volatile boolean leaving;
     private volatile boolean isOver;
@@ -90,7 +91,9 @@ final class MirrorSession {
             }
             heardAt = System.nanoTime();
             count++;
-        } while (count < MOST_AT_ONCE && change.length() < Change.MOST_DATA && tunnel.in().available() > 0);
+        } while (count < MOST_AT_ONCE
+                && change.length() < Change.MOST_DATA
+                && tunnel.in().available() > 0);
         if (flushes) {
             appendedAtFlush = appended;
             log.sync();

@@ -66,7 +66,8 @@ final class Relay implements Closeable {
             tunnel.close();
             throw new IOException("it was released");
         }
-        links = Stream.concat(links.stream(), Stream.of(new MirrorLink(target, tunnel))).toList();
+        links = Stream.concat(links.stream(), Stream.of(new MirrorLink(target, tunnel)))
+                .toList();
     }
 
     Optional<MirrorLink> link(long generation) {
@@ -78,7 +79,9 @@ final class Relay implements Closeable {
         synchronized (this) {
             connecting.remove(generation);
             released = link(generation);
-            links = links.stream().filter(link -> link.generation() != generation).toList();
+            links = links.stream()
+                    .filter(link -> link.generation() != generation)
+                    .toList();
         }
         released.ifPresent(MirrorLink::release);
     }
@@ -92,7 +95,9 @@ final class Relay implements Closeable {
     synchronized RelayStatus status() {
         Stream<RelayStatus.Link> unmade = connecting.values().stream()
                 .map(target -> new RelayStatus.Link(target, null, Duration.ZERO, false, false, RelayStatus.Cuts.NONE));
-        return new RelayStatus(exports, Stream.concat(links.stream().map(MirrorLink::status), unmade).toList());
+        return new RelayStatus(
+                exports,
+                Stream.concat(links.stream().map(MirrorLink::status), unmade).toList());
     }
 
     @Override

@@ -49,7 +49,9 @@ public record RelayStatus(Map<String, DiskRelay.Export> exports, List<Link> link
     }
 
     public Optional<Link> link(long generation) {
-        return links.stream().filter(link -> link.target().generation() == generation).findFirst();
+        return links.stream()
+                .filter(link -> link.target().generation() == generation)
+                .findFirst();
     }
 
     /** Whether writes wait for a release, or for longer than a mirror may take. */

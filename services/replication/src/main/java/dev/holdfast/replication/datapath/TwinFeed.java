@@ -58,7 +58,8 @@ public final class TwinFeed {
     /** For the node: applies what comes, until the session ends or the volume takes no more. */
     public static void apply(ControlChannel feed, Twin twin) {
         try (feed) {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(feed.socket().input()));
+            DataInputStream in =
+                    new DataInputStream(new BufferedInputStream(feed.socket().input()));
             DataOutputStream out = new DataOutputStream(feed.socket().output());
             Change change = new Change();
             boolean goesOn = true;

@@ -1,6 +1,5 @@
 package dev.holdfast.replication.mirror;
 
-import dev.holdfast.replication.datapath.FirmwareFiles;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
@@ -15,6 +14,7 @@ import dev.holdfast.qemu.command.Tpm;
 import dev.holdfast.qemu.command.UefiFiles;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.qemu.monitor.MonitorDialog;
+import dev.holdfast.replication.datapath.FirmwareFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

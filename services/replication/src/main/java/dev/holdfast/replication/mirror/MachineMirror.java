@@ -256,10 +256,13 @@ final class MachineMirror {
         }
     }
 
-    private MirrorFacts.LinkStatus statusOf(Optional<MirrorState.Link> wanted, Optional<RelayStatus> relay) throws IOException {
-        RelayStatus.Link link = wanted.flatMap(each -> relay.flatMap(status -> status.link(each.generation()))).orElse(null);
+    private MirrorFacts.LinkStatus statusOf(Optional<MirrorState.Link> wanted, Optional<RelayStatus> relay)
+            throws IOException {
+        RelayStatus.Link link = wanted.flatMap(each -> relay.flatMap(status -> status.link(each.generation())))
+                .orElse(null);
         if (link == null) {
-            return MirrorFacts.LinkStatus.failed(relay.isEmpty() && connectFailure == null ? PROCESS_ENDED : String.valueOf(connectFailure));
+            return MirrorFacts.LinkStatus.failed(
+                    relay.isEmpty() && connectFailure == null ? PROCESS_ENDED : String.valueOf(connectFailure));
         }
         Optional<Snapshot> base = snapshots.arrived(link.target().node()).filter(link.cuts()::complete);
         return new MirrorFacts.LinkStatus(
@@ -272,7 +275,8 @@ final class MachineMirror {
 
     /** Null while it works. Fails a link whose answer is overdue, unless that would release no write at present (rule M2). */
     private String failureOf(RelayStatus.Link link) throws IOException {
-        boolean mustKeepWaiting = duty.state().binds(link.target().link()) && node.isLogSilent().getAsBoolean();
+        boolean mustKeepWaiting =
+                duty.state().binds(link.target().link()) && node.isLogSilent().getAsBoolean();
         if (link.failure() != null || !link.isOverdue() || mustKeepWaiting) {
             return link.failure();
         }
@@ -418,7 +422,8 @@ final class MachineMirror {
 
     /** Gives the machine to the target for good: {@link Mirroring#handOver}. */
     synchronized void handOver(String target, long generation) throws IOException {
-        boolean linkWorks = !closed && statusOf(duty.state().presentLink(), disks.status()).failure() == null;
+        boolean linkWorks =
+                !closed && statusOf(duty.state().presentLink(), disks.status()).failure() == null;
         Optional<Mirroring.Step> step = Mirroring.handOver(duty, target, generation, linkWorks);
         if (step.isEmpty()) {
             throw new IOException("its disks no longer reach " + target);

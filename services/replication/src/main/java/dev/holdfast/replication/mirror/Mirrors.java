@@ -40,6 +40,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
 
     /** For the owners to move their mirrors elsewhere, and to have the end recorded if that fails. */
     private static final Duration LEAVE_TIMEOUT = Mirroring.SUCCESSOR_TIMEOUT.plusSeconds(5);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Long, because the target of a live migration may be in the middle of copying a whole disk. */
@@ -49,6 +50,7 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private final MirrorProcess process;
     /** The relays that an earlier process of the service has left, until the log shows whether their runs go on. */
     private final Set<DataPath.Run> inherited;
+
     private final Map<String, MachineMirror> owned = new ConcurrentHashMap<>();
     private final Map<String, Arrival> arrivals = new ConcurrentHashMap<>();
     private final Map<String, TwinVolume> twins = new ConcurrentHashMap<>();
@@ -283,7 +285,8 @@ public final class Mirrors implements Tunnel.Taker, AutoCloseable {
     private void tendProcess() {
         try {
             for (var session : process.overview().silence().entrySet()) {
-                if (session.getValue().compareTo(Tunnel.SILENCE_LIMIT) > 0 && !node.isLogSilent().getAsBoolean()) {
+                if (session.getValue().compareTo(Tunnel.SILENCE_LIMIT) > 0
+                        && !node.isLogSilent().getAsBoolean()) {
                     process.present().endSession(session.getKey());
                 }
             }

@@ -33,7 +33,8 @@ final class RelayedDisks implements Closeable {
     RelayedDisks(LocalMachine machine, MirrorProcess process) {
         this.machine = machine;
         this.process = process;
-        this.run = new DataPath.Run(machine.start().guest(), machine.volume(), machine.start().epoch());
+        this.run = new DataPath.Run(
+                machine.start().guest(), machine.volume(), machine.start().epoch());
     }
 
     private interface Order {
@@ -70,7 +71,10 @@ final class RelayedDisks implements Closeable {
 
     void connect(MirrorState.Link link, MirrorRoute route) throws IOException {
         StartGuest start = machine.start();
-        process.present().connect(run, new LinkOrder(start.node(), start.incarnation().toString(), LinkOrder.Target.of(link), route));
+        process.present()
+                .connect(
+                        run,
+                        new LinkOrder(start.node(), start.incarnation().toString(), LinkOrder.Target.of(link), route));
     }
 
     void includeFirmware(long generation) throws IOException {
@@ -141,7 +145,8 @@ final class RelayedDisks implements Closeable {
 
     /** Fails if a disk is smaller than it was attached: nothing of ours cuts one. */
     void requireWhole() throws IOException {
-        for (DiskRelay.Export disk : status().map(RelayStatus::exports).orElse(Map.of()).values()) {
+        for (DiskRelay.Export disk :
+                status().map(RelayStatus::exports).orElse(Map.of()).values()) {
             if (Files.size(machine.live().resolve(disk.file())) < disk.bytes()) {
                 throw new IOException(disk.file() + " has become smaller");
             }

@@ -16,7 +16,10 @@ public record NativeConnection(NativeSocket socket, InputStream input, String na
     /** @param first what another process has read of it already */
     public static Connection of(NativeSocket socket, byte[] first, String name) {
         return new NativeConnection(
-                socket, new SequenceInputStream(new ByteArrayInputStream(first), socket.input()), name, Optional.empty());
+                socket,
+                new SequenceInputStream(new ByteArrayInputStream(first), socket.input()),
+                name,
+                Optional.empty());
     }
 
     @Override

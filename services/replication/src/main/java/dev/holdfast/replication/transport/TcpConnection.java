@@ -1,10 +1,10 @@
 package dev.holdfast.replication.transport;
 
 import dev.holdfast.host.socket.NativeSocket;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -16,12 +16,12 @@ public final class TcpConnection implements Connection {
     private static final int MOST_PEEKED = 2048;
 
     private final Socket socket;
-    private final PushbackInputStream input;
+    private InputStream input;
     private final OutputStream output;
 
     private TcpConnection(Socket socket) throws IOException {
         this.socket = socket;
-        this.input = new PushbackInputStream(socket.getInputStream(), MOST_PEEKED);
+        this.input = socket.getInputStream();
         this.output = socket.getOutputStream();
         socket.setTcpNoDelay(true);
     }
@@ -34,10 +34,12 @@ public final class TcpConnection implements Connection {
     /** The bytes that arrive first, which stay to be read. None if nothing arrives in time. */
     public byte[] peek(Duration within) throws IOException {
         byte[] first = new byte[MOST_PEEKED];
+        input = new BufferedInputStream(input, MOST_PEEKED);
+        input.mark(MOST_PEEKED);
         socket.setSoTimeout(Math.toIntExact(within.toMillis()));
         try {
             int length = Math.max(0, input.read(first));
-            input.unread(first, 0, length);
+            input.reset();
             return Arrays.copyOf(first, length);
         } catch (SocketTimeoutException silent) {
             return new byte[0];

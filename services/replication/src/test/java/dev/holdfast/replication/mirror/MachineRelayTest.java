@@ -500,7 +500,8 @@ class MachineRelayTest {
     private void connect(long generation) throws IOException {
         disks.connect(
                 new MirrorState.Link("b", Store.LIFE, generation),
-                new MirrorRoute(InetAddress.getLoopbackAddress().getHostAddress(), null, server.port(), null, false, PATIENCE));
+                new MirrorRoute(
+                        InetAddress.getLoopbackAddress().getHostAddress(), null, server.port(), null, false, PATIENCE));
         disks.includeFirmware(generation);
     }
 

@@ -83,16 +83,17 @@ class MirrorsTest {
 
     private Mirrors mirrors() throws IOException {
         Peers peers = new Peers(List::of, () -> List.of(guest), _ -> null, _ -> null, Duration.ZERO, 0);
-        return new Mirrors(new MirrorNode(
-                "b",
-                store.driver,
-                () -> folder,
-                peers,
-                _ -> Optional.of(guest),
-                _ -> {},
-                _ -> true,
-                () -> false,
-                () -> Duration.ZERO),
- new MirrorProcess(new MirrorLaunch(folder, Store.LIFE, Optional.empty(), _ -> {})));
+        return new Mirrors(
+                new MirrorNode(
+                        "b",
+                        store.driver,
+                        () -> folder,
+                        peers,
+                        _ -> Optional.of(guest),
+                        _ -> {},
+                        _ -> true,
+                        () -> false,
+                        () -> Duration.ZERO),
+                new MirrorProcess(new MirrorLaunch(folder, Store.LIFE, Optional.empty(), _ -> {})));
     }
 }

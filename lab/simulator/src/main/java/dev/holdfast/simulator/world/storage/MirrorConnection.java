@@ -136,7 +136,9 @@ final class MirrorConnection {
     private boolean admit() {
         ReplicaFloor asked = new ReplicaFloor(run.epoch(), ReplicaFloor.Purpose.RECEIVE, link.incarnation());
         // A volume of a live migration is written by the services, so the session ends with them.
-        isEnded |= volume().twinOf == run.epoch() && isMigrating() && !volume().twinWriter.isAtWork();
+        isEnded |= volume().twinOf == run.epoch()
+                && isMigrating()
+                && !volume().twinWriter.isAtWork();
         boolean isAdmitted = isOpen()
                 && target.diskHangs() <= 0
                 && (Replication.admitted(target, run.guest(), asked)

@@ -93,7 +93,9 @@ final class MirroredRun {
     }
 
     private List<MirrorConnection> links() {
-        return volume().links.stream().filter(link -> link.epoch() == start.epoch()).toList();
+        return volume().links.stream()
+                .filter(link -> link.epoch() == start.epoch())
+                .toList();
     }
 
     /** The guest as this node has read it, a little late; null for not at all. */
@@ -256,7 +258,10 @@ final class MirroredRun {
             case MirrorAction.Disconnect(MirrorState.Link link) -> {
                 disconnect(link);
                 snapshot = null;
-                world.rule(duty.state().openLink().orElseThrow().generation() > link.generation() ? "M11_MOVED" : "M11_STAYED");
+                world.rule(
+                        duty.state().openLink().orElseThrow().generation() > link.generation()
+                                ? "M11_MOVED"
+                                : "M11_STAYED");
             }
             case MirrorAction.Release _ -> {
                 volume().relay = null;

@@ -124,6 +124,7 @@ public final class AttentionCommands {
                         command.id()),
                 node,
                 1);
-        return Answer.yes(Reason.of("test-alert-ordered", "%s sends a test message", node));
+        return Answer.yes(Reason.of("test-alert-ordered", "node %s sends a test message", node)
+                .formerly("%s sends a test message"));
     }
 }

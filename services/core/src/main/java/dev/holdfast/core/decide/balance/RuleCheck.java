@@ -67,16 +67,17 @@ public final class RuleCheck {
                 ? Affinity.broken(state, guest, running.runner().node())
                 : null;
         return Reason.of(
-                "guest-declared",
-                "%s is declared%s%s",
-                guest.name(),
-                unknown.isEmpty()
-                        ? ""
-                        : Reason.of(
-                                "names-unknown-guests",
-                                "; it names %s, and there is no such guest yet",
-                                String.join(", ", unknown)),
-                broken == null ? "" : Reason.of("rule-moves-guest", "; %s, so a guest will move", broken));
+                        "guest-declared",
+                        "saved the specification of %s%s%s",
+                        guest.name(),
+                        unknown.isEmpty()
+                                ? ""
+                                : Reason.of(
+                                        "names-unknown-guests",
+                                        "; it names %s, and there is no such guest yet",
+                                        String.join(", ", unknown)),
+                        broken == null ? "" : Reason.of("rule-moves-guest", "; %s, so a guest will move", broken))
+                .formerly("%s is declared%s%s");
     }
 
     private Optional<Reason> circle(GuestState from, Set<String> seen) {

@@ -282,7 +282,8 @@ public final class Fencing implements Stage {
             PowerOnRules.confirmedOff(turn, node, command.who());
         }
         Answer answer = refusal == null
-                ? Answer.yes(Reason.of("counts-as-off", "%s counts as powered off", confirm.node()))
+                ? Answer.yes(Reason.of("counts-as-off", "node %s counts as powered off. Its guests can start elsewhere", confirm.node())
+                        .formerly("%s counts as powered off"))
                 : Answer.no(refusal);
         answer.give(turn, command.id(), confirm.node());
     }

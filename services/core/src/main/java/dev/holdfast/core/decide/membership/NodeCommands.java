@@ -33,7 +33,8 @@ public final class NodeCommands {
         if (!node.draining()) {
             turn.decide(Rule.OPERATOR, new NodeEvent.NodeDraining(node.name(), node.incarnation()));
         }
-        return Answer.yes(Reason.of("drain-begun", "%s gives its guests away", node.name()));
+        return Answer.yes(Reason.of("drain-begun", "draining node %s: its guests move to other nodes", node.name())
+                .formerly("%s gives its guests away"));
     }
 
     /** Also of a node that is down: it is not to take guests when it comes back. */
@@ -49,8 +50,9 @@ public final class NodeCommands {
         }
         return Answer.yes(Reason.of(
                 "maintenance-begun",
-                "%s gives its guests away, and takes none until its maintenance ends",
-                node.name()));
+                "node %s is in maintenance: its guests move to other nodes, and it takes none until you end that",
+                node.name())
+                .formerly("%s gives its guests away, and takes none until its maintenance ends"));
     }
 
     public static Answer endMaintenance(Turn turn, NodeState node) {
@@ -58,7 +60,8 @@ public final class NodeCommands {
             return Answer.no(Reason.of("not-in-maintenance", "%s is not in maintenance", node.name()));
         }
         turn.decide(Rule.OPERATOR, new NodeEvent.MaintenanceEnded(node.name()));
-        return Answer.yes(Reason.of("maintenance-ended", "%s takes guests again", node.name()));
+        return Answer.yes(Reason.of("maintenance-ended", "node %s takes guests again", node.name())
+                .formerly("%s takes guests again"));
     }
 
     /** A second word counts: who wanted to wait for every guest may have no time any more. */
@@ -104,11 +107,12 @@ public final class NodeCommands {
         turn.decide(Rule.R1_INCARNATION, new NodeEvent.NodeReplaced(node.name(), node.incarnation(), machine, boot));
         return Answer.yes(Reason.of(
                 "node-replaced",
-                "machine %s is %s from now on, and begins as %s.1; the one before never may again. It owns no guest "
-                        + "that has data before it holds a copy of it",
+                "replaced node %2$s. The old host can no longer join. Guests can run on %2$s once it has their replicas",
                 machine,
                 node.name(),
-                boot));
+                boot)
+                .formerly("machine %s is %s from now on, and begins as %s.1; the one before never may again. It owns no guest "
+                        + "that has data before it holds a copy of it"));
     }
 
     /** Why that machine cannot take the node's place; null if it can. */

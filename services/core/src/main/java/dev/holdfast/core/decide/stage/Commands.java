@@ -158,27 +158,31 @@ public final class Commands {
         }
         return Answer.yes(Reason.of(
                 "start-requested",
-                "%s is wanted started%s",
+                "starting %s%s",
                 guest.name(),
                 turn.state().plans().stop() == null
                         ? ""
-                        : Reason.of("start-held", "; the whole cluster is stopped until 'cluster start'")));
+                        : Reason.of("start-held", "; the whole cluster is stopped until 'cluster start'"))
+                .formerly("%s is wanted started%s"));
     }
 
     private static Answer stop(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.STOPPED));
-        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("stop-requested", "%s is wanted stopped", guest.name())));
+        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("stop-requested", "stopping %s", guest.name())
+                .formerly("%s is wanted stopped")));
     }
 
     private static Answer disable(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.DISABLED));
         clearError(turn, guest);
-        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("guest-disabled", "%s is disabled", guest.name())));
+        return Answer.yes(Dependents.named(turn.state(), guest.name(), Reason.of("guest-disabled", "guest %s is disabled: it stops, and stays where it is", guest.name())
+                .formerly("%s is disabled")));
     }
 
     private static Answer ignore(Turn turn, GuestState guest) {
         turn.decide(Rule.OPERATOR, new GuestEvent.GuestRequested(guest.name(), RequestedState.IGNORED));
-        return Answer.yes(Reason.of("guest-ignored", "%s is left as it is; nothing is decided about it", guest.name()));
+        return Answer.yes(Reason.of("guest-ignored", "guest %s is ignored: it is left as it is, and is neither restarted nor failed over", guest.name())
+                .formerly("%s is left as it is; nothing is decided about it"));
     }
 
     /** What did not end when it was told to is told once more. */
@@ -198,13 +202,15 @@ public final class Commands {
     private static Answer clear(Turn turn, GuestState guest) {
         if (!(guest.phase() instanceof GuestPhase.Errored) && guest.supervised().keepsRestarting(turn.state().clock().now())) {
             turn.decide(Rule.OPERATOR, new SupervisionEvent.RestartsForgotten(guest.name()));
-            return Answer.yes(Reason.of("restarts-forgotten", "%s's restarts are forgotten", guest.name()));
+            return Answer.yes(Reason.of("restarts-forgotten", "cleared the count of restarts of %s", guest.name())
+                    .formerly("%s's restarts are forgotten"));
         }
         if (!(guest.phase() instanceof GuestPhase.Errored)) {
             return Answer.no(Reason.of("not-in-error", "%s is not in error", guest.name()));
         }
         clearError(turn, guest);
-        return Answer.yes(Reason.of("error-cleared", "%s's error is cleared", guest.name()));
+        return Answer.yes(Reason.of("error-cleared", "cleared the error of %s", guest.name())
+                .formerly("%s's error is cleared"));
     }
 
     private static Answer acceptLoss(Turn turn, GuestState guest) {
@@ -212,7 +218,8 @@ public final class Commands {
             return Answer.no(Reason.of("not-waiting", "%s does not wait for anything", guest.name()));
         }
         turn.decide(Rule.OPERATOR, new GuestEvent.LossAccepted(guest.name()));
-        return Answer.yes(Reason.of("loss-accepted", "the loss of %s's newest data is accepted", guest.name()));
+        return Answer.yes(Reason.of("loss-accepted", "accepted the loss of the newest data of %s. It starts from the best copy that is left", guest.name())
+                .formerly("the loss of %s's newest data is accepted"));
     }
 
     private static Answer switchover(Turn turn, GuestState guest, OperatorCommand.Switchover asked) {
@@ -272,7 +279,8 @@ public final class Commands {
         turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(
                 guest.name(), new Move(Move.Purpose.SWITCHOVER, to, isCold, asked.bytesPerSecond(), null, asked.live())));
         return Answer.yes(Reason.of(
-                "move-accepted", "%s moves%s", guest.name(), to == null ? "" : Reason.of("move-target", " to %s", to)));
+                "move-accepted", "moving %s%s", guest.name(), to == null ? "" : Reason.of("move-target", " to %s", to))
+                .formerly("%s moves%s"));
     }
 
     private static boolean wouldGoBack(GuestState guest, GuestPhase.Running running, String to) {
@@ -301,7 +309,8 @@ public final class Commands {
         } else {
             turn.decide(Rule.OPERATOR, new GuestEvent.MoveBegun(guest.name(), new Move(Move.Purpose.SWITCHOVER, to)));
         }
-        return Answer.yes(Reason.of("move-at-start", "%s goes to %s when it is started", guest.name(), to));
+        return Answer.yes(Reason.of("move-at-start", "guest %s goes to %s at its next start", guest.name(), to)
+                .formerly("%s goes to %s when it is started"));
     }
 
     private static Reason obstacleToMoving(ClusterState state, GuestState guest, GuestPhase.Running running) {

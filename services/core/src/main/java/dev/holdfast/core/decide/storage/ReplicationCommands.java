@@ -36,7 +36,8 @@ public final class ReplicationCommands {
                 new GuestEvent.ReplicateNow(
                         guest.name(), runner.epoch(), runner.node(), runner.incarnation(), command));
         return Answer.yes(
-                Reason.of("snapshot-ordered", "%s takes a snapshot of %s and sends it", runner.node(), guest.name()));
+                Reason.of("snapshot-ordered", "node %s takes a snapshot of %s and sends it", runner.node(), guest.name())
+                        .formerly("%s takes a snapshot of %s and sends it"));
     }
 
     public static Answer pause(Turn turn, GuestState guest, String who, String why) {
@@ -63,7 +64,8 @@ public final class ReplicationCommands {
         for (Runner runner : guest.runners()) {
             hold(turn, guest, runner, false);
         }
-        return Answer.yes(Reason.of("replication-resumed", "the replication of %s goes on", guest.name()));
+        return Answer.yes(Reason.of("replication-resumed", "resumed the replication of %s", guest.name())
+                .formerly("the replication of %s goes on"));
     }
 
     public static void hold(Turn turn, GuestState guest, Runner runner, boolean hold) {

@@ -13,7 +13,6 @@ import dev.holdfast.core.mirror.MirrorState.Link;
 import dev.holdfast.core.mirror.Mirroring;
 import dev.holdfast.core.model.Model;
 import dev.holdfast.core.state.ClusterState;
-
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,7 +103,9 @@ final class MirrorModel implements Model<MirrorModel.World> {
     @Override
     public void steps(World world, Model.Steps<World> steps) {
         steps.to("the service decides", decide(world));
-        steps.to("the mirror's node is drained", new World(world.duty(), world.relay(), world.log(), true, world.faults(), world.restarts()));
+        steps.to(
+                "the mirror's node is drained",
+                new World(world.duty(), world.relay(), world.log(), true, world.faults(), world.restarts()));
         logSteps(world, steps);
         relaySteps(world, steps);
         if (world.restarts() < mostRestarts) {
@@ -114,9 +115,13 @@ final class MirrorModel implements Model<MirrorModel.World> {
 
     private void logSteps(World world, Model.Steps<World> steps) {
         Log log = world.log();
-        steps.to("the service reads the log", world.with(new Log(log.recorded(), log.recorded(), log.reports(), log.incomplete())));
+        steps.to(
+                "the service reads the log",
+                world.with(new Log(log.recorded(), log.recorded(), log.reports(), log.incomplete())));
         for (Mirror report : log.reports()) {
-            Set<Mirror> later = log.reports().stream().filter(other -> other.isAfter(report)).collect(Collectors.toSet());
+            Set<Mirror> later = log.reports().stream()
+                    .filter(other -> other.isAfter(report))
+                    .collect(Collectors.toSet());
             steps.to("a report is recorded", world.with(new Log(report, log.read(), later, log.incomplete())));
         }
     }
@@ -131,11 +136,15 @@ final class MirrorModel implements Model<MirrorModel.World> {
                 steps.to("a snapshot arrives", world.with(relay.with(link, Condition.SYNCED)));
             }
             if (condition != Condition.FAILED && world.faults() < mostFaults) {
-                steps.to("a link fails", world.with(relay.with(link, Condition.FAILED)).afterFault());
+                steps.to(
+                        "a link fails",
+                        world.with(relay.with(link, Condition.FAILED)).afterFault());
             }
         });
         if (relay.serves() && world.faults() < mostFaults) {
-            steps.to("the mirror process dies", world.with(new Relay(Map.of(), false)).afterFault());
+            steps.to(
+                    "the mirror process dies",
+                    world.with(new Relay(Map.of(), false)).afterFault());
         }
     }
 
@@ -144,7 +153,8 @@ final class MirrorModel implements Model<MirrorModel.World> {
         Set<Long> incomplete = Stream.concat(Stream.of(log.recorded()), log.reports().stream())
                 .filter(mirror -> mirror.stage() == Mirror.Stage.IN_SYNC)
                 .map(Mirror::generation)
-                .filter(generation -> world.relay().links().keySet().stream().noneMatch(link -> link.generation() == generation))
+                .filter(generation ->
+                        world.relay().links().keySet().stream().noneMatch(link -> link.generation() == generation))
                 .collect(Collectors.toCollection(HashSet::new));
         incomplete.addAll(log.incomplete());
         return world.with(new Log(log.recorded(), log.read(), log.reports(), incomplete));
@@ -175,15 +185,18 @@ final class MirrorModel implements Model<MirrorModel.World> {
         Set<Mirror> reports = new HashSet<>(log.reports());
         for (MirrorAction action : step.actions()) {
             switch (action) {
-                case MirrorAction.Connect connect -> relay = new Relay(relay.links(), true).with(connect.link(), Condition.SYNCING);
-                case MirrorAction.ConnectNext(Link link) -> relay = relay.serves() ? relay.with(link, Condition.SYNCING) : relay;
+                case MirrorAction.Connect connect ->
+                    relay = new Relay(relay.links(), true).with(connect.link(), Condition.SYNCING);
+                case MirrorAction.ConnectNext(Link link) ->
+                    relay = relay.serves() ? relay.with(link, Condition.SYNCING) : relay;
                 case MirrorAction.Disconnect(Link link) -> relay = relay.with(link, null);
                 case MirrorAction.Release _ -> relay = new Relay(Map.of(), true);
                 case MirrorAction.Report(Mirror mirror) -> reports.add(mirror);
                 default -> {}
             }
         }
-        if (mistake == Mistake.OLD_LINK_ENDS_AT_THE_REPORT && step.duty().state() instanceof MirrorState.Switching switching) {
+        if (mistake == Mistake.OLD_LINK_ENDS_AT_THE_REPORT
+                && step.duty().state() instanceof MirrorState.Switching switching) {
             relay = relay.with(switching.link(), null);
         }
         reports.removeIf(report -> !report.isAfter(log.recorded()));
@@ -195,7 +208,9 @@ final class MirrorModel implements Model<MirrorModel.World> {
         ClusterState state = world.isDrained() ? drained : usual;
         MirrorState own = world.duty().state();
         return new MirrorFacts(
-                state.guests().get("db").edited(edit -> edit.mirror = world.log().read()),
+                state.guests()
+                        .get("db")
+                        .edited(edit -> edit.mirror = world.log().read()),
                 new MirrorFacts.Others(state.nodes().values(), state.guests().values(), owner.replicated, Set.of()),
                 MirrorFacts.Here.AT_WORK,
                 new MirrorFacts.Machine(true, true, false, world.relay().serves() && isPastRelease(world)),
@@ -208,7 +223,8 @@ final class MirrorModel implements Model<MirrorModel.World> {
 
     /** A service that takes over recovers in the step that releases. */
     private static boolean isPastRelease(World world) {
-        return !(world.duty().state() instanceof MirrorState.TakingOver) || world.relay().links().isEmpty();
+        return !(world.duty().state() instanceof MirrorState.TakingOver)
+                || world.relay().links().isEmpty();
     }
 
     private LinkStatus statusOf(Optional<Link> link, Relay relay) {
@@ -226,7 +242,9 @@ final class MirrorModel implements Model<MirrorModel.World> {
             boolean hadNoFault = world.faults() == 0 && (world.restarts() == 0 || !world.isDrained());
             return hadNoFault ? "the machine has no mirror, though it only moved, or its service only restarted" : null;
         }
-        return world.log().incomplete().contains(recorded.generation()) ? "the log counts on a mirror that lacks a write" : null;
+        return world.log().incomplete().contains(recorded.generation())
+                ? "the log counts on a mirror that lacks a write"
+                : null;
     }
 
     @Override

@@ -21,7 +21,8 @@ class MirrorModelTest {
         Outcome outcome = Checker.explore(new MirrorModel(Mistake.NONE, FAULTS, RESTARTS), MOST_STATES);
 
         assertThat(outcome.holds()).as(outcome.toString()).isTrue();
-        assertThat(outcome.taken()).containsKeys("a snapshot arrives", "the service restarts", "the mirror process dies");
+        assertThat(outcome.taken())
+                .containsKeys("a snapshot arrives", "the service restarts", "the mirror process dies");
     }
 
     @ParameterizedTest

@@ -71,7 +71,8 @@ public final class NativeSocket implements Closeable {
     private static int descriptorOf(Socket connection) throws IOException {
         return FileTree.children(Path.of("/proc/self/fd")).stream()
                 .map(file -> Integer.valueOf(file.getFileName().toString()))
-                .filter(each -> SocketCalls.connects(each, connection.getLocalSocketAddress(), connection.getRemoteSocketAddress()))
+                .filter(each -> SocketCalls.connects(
+                        each, connection.getLocalSocketAddress(), connection.getRemoteSocketAddress()))
                 .findFirst()
                 .orElseThrow(() -> new SocketException("the connection has ended"));
     }

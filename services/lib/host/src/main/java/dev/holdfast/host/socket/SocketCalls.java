@@ -115,7 +115,8 @@ final class SocketCalls {
         if (Short.BYTES + path.length >= UNIX_ADDRESS_BYTES) {
             throw new IOException(socket + " is too long for a socket");
         }
-        int descriptor = (int) checked("socket", errno -> (int) SOCKET.invokeExact(errno, AF_UNIX, STREAM_AND_CLOEXEC, 0));
+        int descriptor =
+                (int) checked("socket", errno -> (int) SOCKET.invokeExact(errno, AF_UNIX, STREAM_AND_CLOEXEC, 0));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = arena.allocate(UNIX_ADDRESS_BYTES, Short.BYTES);
             address.set(JAVA_SHORT, 0, (short) AF_UNIX);
@@ -143,7 +144,8 @@ final class SocketCalls {
     }
 
     static int send(int descriptor, MemorySegment bytes) throws IOException {
-        return (int) checked("send", errno -> (long) SEND.invokeExact(errno, descriptor, bytes, bytes.byteSize(), MSG_NOSIGNAL));
+        return (int) checked(
+                "send", errno -> (long) SEND.invokeExact(errno, descriptor, bytes, bytes.byteSize(), MSG_NOSIGNAL));
     }
 
     static void sendDescriptor(int descriptor, int passed) throws IOException {

@@ -21,7 +21,8 @@ public final class LocalAccess {
     /** See {@link ClusterAccess#to}. */
     public static ClusterAccess to(LocalCluster cluster, Map<String, String> environment, Optional<WarmNode> node) {
         requireRunning(cluster);
-        return ClusterAccess.to(cluster.config(), cluster.folder(), environment, node).withMissingVoters(() -> missingVoters(cluster));
+        return ClusterAccess.to(cluster.config(), cluster.folder(), environment, node)
+                .withMissingVoters(() -> missingVoters(cluster));
     }
 
     /** @throws Failure if none of the nodes is switched on */

@@ -1,6 +1,9 @@
 package dev.holdfast.spec.yaml;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -16,6 +19,8 @@ public final class YamlDocument {
 
     private static final String ADVICE = "is not YAML. Indent with spaces, replace no-break spaces, "
             + "and put a value with special characters in single quotes";
+
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("( *-? *(?:[\\w.-]{1,80}:)?)[\\u00a0\\u202f]");
 
     private YamlDocument() {
     }
@@ -36,6 +41,9 @@ public final class YamlDocument {
         } catch (MarkedYamlEngineException broken) {
             int line = broken.getProblemMark().map(Mark::getLine).orElse(-1) + 1;
             String context = broken.getContext() == null ? "" : " " + broken.getContext();
+            if (addNoBreakSpace(text, line, problems)) {
+                return Optional.empty();
+            }
             problems.addAt(line, "", null, problems.holdsSecrets() ? ADVICE : "is not YAML:%s %s".formatted(context, broken.getProblem()));
         } catch (YamlEngineException broken) {
             problems.addAt(0, "", null, problems.holdsSecrets() ? ADVICE : "is not YAML: " + broken.getMessage());
@@ -44,5 +52,20 @@ public final class YamlDocument {
             problems.addAt(0, "", null, "is nested too deeply");
         }
         return Optional.empty();
+    }
+
+    /** Pasting from a page brings them, and nobody sees them. The parser stumbles in that line, or further down. */
+    private static boolean addNoBreakSpace(String text, int brokenLine, Problems problems) {
+        List<String> lines = text.lines().limit(Math.max(0, brokenLine)).toList();
+        for (int index = 0; index < lines.size(); index++) {
+            Matcher found = NO_BREAK_SPACE.matcher(lines.get(index));
+            if (found.lookingAt()) {
+                String key = found.group(1).strip();
+                String where = key.isEmpty() ? "in its indentation" : problems.holdsSecrets() ? "after its key" : "after \"" + key + "\"";
+                problems.addAt(index + 1, "", null, "has a no-break space " + where + ". Use a plain space");
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -44,7 +44,8 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         Durable.createDirectory(folder());
         Files.createDirectory(log(epoch, generation));
         Durable.sync(folder());
-        return new WriteLogPlace(log(epoch, generation).toString(), driver.mirrors().toString(), driver.isAtomic());
+        return new WriteLogPlace(
+                log(epoch, generation).toString(), driver.mirrors().toString(), driver.isAtomic());
     }
 
     /** Reads what that generation adds to a snapshot of its run. */

@@ -21,6 +21,11 @@ public final class ClusterLines {
 
     /** @param when of what moment this is: {@code now}, {@code 3 m ago} */
     public static List<String> text(String name, Overview overview, String when) {
+        return text(name, overview, when, true);
+    }
+
+    /** @param isWide whether to say where the log stands */
+    public static List<String> text(String name, Overview overview, String when, boolean isWide) {
         ClusterState state = overview.state();
         ClusterHealth health = MaskedHealth.of(overview);
         List<String> lines = new ArrayList<>();
@@ -37,11 +42,14 @@ public final class ClusterLines {
                 ? ": no settings yet"
                 : ": " + state.liveVoters() + " of " + settings.voters().size() + " voters "
                         + (health.isCurrent() ? "" : "were ") + "live, profile "
-                        + settings.timing().profile() + " (" + fencing(state) + "), settings v" + settings.version()
-                        + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions"));
+                        + settings.timing().profile() + " (" + fencing(state) + ")" + (isWide ? position(state) : "")));
         overview.versions().sharedBy(overview.nodes().stream().map(NodeState::name).toList())
                 .ifPresent(version -> lines.add("All nodes run Holdfast " + version + "."));
         return lines;
+    }
+
+    private static String position(ClusterState state) {
+        return ", settings v" + state.settings().version() + ", log offset " + state.logOffset() + ", " + state.decisions() + " decisions";
     }
 
     /** How old the newest heartbeat is, in words. */

@@ -23,8 +23,14 @@ public final class EventPrinter {
     private final ZoneId zone = ZoneId.systemDefault();
     private LocalDate day;
 
+    /** Its text has each decision as the log stores it. */
     public EventPrinter(Screen screen) {
         this.screen = screen;
+    }
+
+    /** Prints a line of {@link PlainEvents} for people. */
+    public void printPlain(Occurrence occurrence, String summary) {
+        text(occurrence, summary.replaceAll("\\p{Cntrl}+", " "));
     }
 
     /** Prints one occurrence in the screen's format. */
@@ -32,11 +38,11 @@ public final class EventPrinter {
         switch (screen.format()) {
             case JSON -> screen.line(Json.line(fields(occurrence)));
             case TSV -> screen.line(String.join("\t", occurrence.at().toString(), occurrence.entity(), clean(occurrence)));
-            case TEXT -> text(occurrence);
+            case TEXT -> text(occurrence, clean(occurrence));
         }
     }
 
-    private void text(Occurrence occurrence) {
+    private void text(Occurrence occurrence, String summary) {
         LocalDate today = LocalDate.ofInstant(occurrence.at(), zone);
         if (!today.equals(day)) {
             day = today;
@@ -44,7 +50,7 @@ public final class EventPrinter {
         }
         screen.line("%s  %-10s  %s".formatted(
                 TIME.format(occurrence.at().atZone(zone)), occurrence.entity(),
-                (occurrence instanceof Occurrence.Asked ? ASKED : "") + clean(occurrence)));
+                (occurrence instanceof Occurrence.Asked ? ASKED : "") + summary));
     }
 
     private static String clean(Occurrence occurrence) {

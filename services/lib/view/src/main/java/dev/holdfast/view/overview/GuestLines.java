@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.health.GuestFindings;
 import dev.holdfast.core.health.HealthFacts;
 import dev.holdfast.core.health.SupervisionFindings;
+import dev.holdfast.core.readiness.Protection;
 import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -31,7 +32,7 @@ public final class GuestLines {
     public static Listing<GuestState> listing(Overview overview) {
         return new Listing<GuestState>(guest -> fields(overview, guest))
                 .column("GUEST", GuestState::name)
-                .column("PHASE", guest -> isOutdated(overview, guest) && !overview.isOnPromises(guest) ? "ran" : GuestPlace.of(guest).phase())
+                .column("PHASE", guest -> phase(overview, guest))
                 .column("NODE", guest -> GuestPlace.of(guest).node())
                 .column("EPOCH", guest -> Objects.toString(GuestPlace.of(guest).epoch(), null))
                 .column("ANSWERS", guest -> answers(overview, guest))
@@ -40,6 +41,36 @@ public final class GuestLines {
                 .column("REPLICAS", guest -> replicas(overview, guest))
                 .column("LAST OUTAGE", guest -> outage(overview.lastOutages().get(guest.name())))
                 .column("NOTE", guest -> note(overview, guest));
+    }
+
+    /** What a person needs to know. */
+    public static Listing<GuestState> briefListing(Overview overview) {
+        Map<String, Protection> protection = overview.protection();
+        return new Listing<GuestState>(guest -> fields(overview, guest))
+                .column("GUEST", GuestState::name)
+                .column("PHASE", guest -> phase(overview, guest))
+                .column("NODE", guest -> GuestPlace.of(guest).node())
+                .column("ANSWERS", guest -> answers(overview, guest))
+                .column("ADDRESS", GuestLines::address)
+                .column("IF ITS NODE FAILS", guest -> costOfFailure(overview, guest, protection.get(guest.name())))
+                .column("NOTE", guest -> note(overview, guest));
+    }
+
+    private static String phase(Overview overview, GuestState guest) {
+        return isOutdated(overview, guest) && !overview.isOnPromises(guest) ? "ran" : GuestPlace.of(guest).phase();
+    }
+
+    /** @param protection null for a guest that does not run, and for data that is old */
+    private static String costOfFailure(Overview overview, GuestState guest, Protection protection) {
+        if (protection == null) {
+            return null;
+        }
+        if (!protection.isReady()) {
+            return "NO FAILOVER";
+        }
+        return overview.recoveryPoint(guest)
+                .map(lag -> lag.isZero() && overview.isMirrored(guest) ? "loses nothing" : "loses the last " + Span.of(lag))
+                .orElse("loses all since its start");
     }
 
     /** Whether it ran when the log was written last, which is too long ago to say so. */

@@ -33,6 +33,15 @@ public final class NodeLines {
                 .column("ROLES", node -> String.join(", ", roles(overview, node)));
     }
 
+    /** What a person needs to know. */
+    public static Listing<NodeState> briefListing(Overview overview) {
+        return new Listing<NodeState>(node -> fields(overview, node))
+                .column("NODE", NodeState::name)
+                .column("STATE", node -> state(overview, node))
+                .column("DISK", node -> pool(node, newest(overview, node)))
+                .column("GUESTS", node -> String.join(", ", runs(overview, node).keySet()));
+    }
+
     /** The leading roles that its newest heartbeat names; none unless it is live. */
     private static List<String> roles(Overview overview, NodeState node) {
         return overview.beats().of(node.name())
