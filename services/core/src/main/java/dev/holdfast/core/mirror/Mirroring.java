@@ -23,7 +23,6 @@ import dev.holdfast.core.mirror.MirrorState.TakingOver;
 import dev.holdfast.core.mirror.MirrorState.Unheard;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.core.volume.Snapshot;
 import java.time.Duration;
@@ -84,8 +83,7 @@ import java.util.stream.Stream;
  * <p><b>A step with * is taken only while the owner's own volume is sound.</b> Otherwise the mirror may be the last good copy, and
  * a report of its end would give it up. The state stays, and writes wait if they must.
  */
-public final class Mirroring {
-    private static final Duration REPORT_AGAIN = Duration.ofSeconds(10);
+public final class Mirroring extends MirrorReporting {
     /** A machine that has just migrated here serves its waiting clients before its first snapshot. */
     private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(1);
     /** How long a target waits for the word of a source that has ended. The source repeats it each second. */
@@ -106,26 +104,18 @@ public final class Mirroring {
             return actions.stream().anyMatch(MirrorAction.CheckVolume.class::isInstance);
         }
 
-        private Step and(MirrorAction action) {
+        Step and(MirrorAction action) {
             return new Step(
                     duty, Stream.concat(actions.stream(), Stream.of(action)).toList());
         }
 
-        private Step in(MirrorState next) {
+        Step in(MirrorState next) {
             return new Step(duty.in(next), actions);
         }
     }
 
-    private final MirrorDuty duty;
-    private final MirrorFacts facts;
-    private final GuestState guest;
-    private final Duration now;
-
     private Mirroring(MirrorDuty duty, MirrorFacts facts, Duration now) {
-        this.duty = duty;
-        this.facts = facts;
-        this.guest = facts.guest();
-        this.now = now;
+        super(duty, facts, now);
     }
 
     /** @param now by the node's witness clock */
@@ -484,99 +474,4 @@ public final class Mirroring {
         return Optional.of(reportLost(duty, isDisarmed ? "the cluster is disarmed" : "it leaves that node"));
     }
 
-    private Step reportFailure(Link link, String reason) {
-        return reportLost(duty.afterFailure(link, now), reason)
-                .and(new MirrorAction.GiveUpMigration(link.node(), reason));
-    }
-
-    /** The log cannot count on a mirror that was never in sync, so no write waits for it. */
-    private static Step endUnbound(Step end) {
-        return end.in(new Alone()).and(new MirrorAction.Release());
-    }
-
-    /** Reports that no mirror is wanted, unless the last report says so. */
-    private Step reportOff() {
-        if (duty.hasReportedEnd() && duty.lastReport().reason() == null) {
-            return stay();
-        }
-        Mirror off = new Mirror(duty.run().epoch(), duty.nextGeneration(now), Mirror.Stage.OFF, null, null, null, 0);
-        return report(duty, off, now);
-    }
-
-    /** Reports that the mirror is missing for that reason, unless the last report says so. */
-    private Step reportLost(MirrorDuty from, String reason) {
-        Mirror last = from.lastReport();
-        if (from.hasReportedEnd() && reason.equals(last.reason())) {
-            return step(from);
-        }
-        String lostNode = last != null && last.takesWrites() ? last.node() : null;
-        Mirror lost =
-                new Mirror(from.run().epoch(), from.nextGeneration(now), Mirror.Stage.LOST, lostNode, null, reason, 0);
-        return report(from, lost, now);
-    }
-
-    private Step reportAgain() {
-        Step again = report(duty, duty.lastReport(), now);
-        return duty.state().awaitsLog() ? ifSound(again) : again;
-    }
-
-    private Step ifSound(Step step) {
-        if (isDamaged()) {
-            return stayDamaged();
-        }
-        return facts.volume() == MirrorFacts.Volume.SOUND ? step : stay().and(new MirrorAction.CheckVolume());
-    }
-
-    /** Gives a live migration up: it would wait as long as the damage lasts, perhaps with its machine paused. */
-    private Step stayDamaged() {
-        return facts.handover().role() == Role.NONE
-                ? stay()
-                : stay().and(new MirrorAction.GiveUpMigration(
-                        null, "its volume on " + duty.run().node() + " is damaged"));
-    }
-
-    private boolean isDamaged() {
-        return facts.volume() == MirrorFacts.Volume.UNSOUND
-                || guest.isDamagedOn(duty.run().node());
-    }
-
-    private boolean isLastWriter() {
-        return guest.lastWriter().epoch() == duty.run().epoch();
-    }
-
-    private boolean isWanted() {
-        return guest.spec().replication().isSynchronous()
-                || guest.openMigration().isPresent();
-    }
-
-    /** Rules M2 and M11: whether the log shows the last report, or something later. */
-    private boolean isRecorded() {
-        return !duty.lastReport().isAfter(guest.mirror())
-                && guest.mirror().epoch() == duty.run().epoch();
-    }
-
-    private boolean isReportOverdue() {
-        boolean isUnrecorded = duty.lastReport() != null && duty.lastReport().isAfter(guest.mirror());
-        return isUnrecorded && sinceLastReport().compareTo(REPORT_AGAIN) > 0;
-    }
-
-    private Duration sinceLastReport() {
-        return now.minus(duty.lastReportAt());
-    }
-
-    private Step stay() {
-        return step(duty);
-    }
-
-    private static Mirror firstReport(MirrorDuty duty, Link link) {
-        return new Mirror(duty.run().epoch(), link.generation(), Mirror.Stage.SYNCING, link.node(), null, null, 0);
-    }
-
-    private static Step report(MirrorDuty duty, Mirror mirror, Duration now) {
-        return step(duty.afterReport(mirror, now), new MirrorAction.Report(mirror));
-    }
-
-    private static Step step(MirrorDuty duty, MirrorAction... actions) {
-        return new Step(duty, List.of(actions));
-    }
 }
