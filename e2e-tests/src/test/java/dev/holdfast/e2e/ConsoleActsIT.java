@@ -79,7 +79,7 @@ class ConsoleActsIT {
         String owner = cluster.owner();
         assertThat(ask(page, "/node?name=" + owner, "maintenance-on")).contains("Moves to another node: " + GUEST);
         assertThat(page.text("#act button.danger")).isEqualTo("Begin maintenance");
-        assertThat(send(page, "a new fan")).contains("Accepted", owner + " gives its guests away");
+        assertThat(send(page, "a new fan")).contains("Accepted", owner + " is in maintenance");
         cluster.awaitAnsweringElsewhere(owner);
 
         assertThat(ask(page, "/node?name=" + owner, "maintenance-off")).contains("takes guests again");
@@ -97,11 +97,11 @@ class ConsoleActsIT {
         String owner = cluster.owner();
         assertThat(ask(page, GUEST_PAGE, "stop")).contains("stops on node " + owner, "Its users lose the service");
         assertThat(page.text("#act button.danger")).isEqualTo("Stop " + GUEST);
-        assertThat(send(page, "the ward is closed")).contains("Accepted", GUEST + " is wanted stopped");
+        assertThat(send(page, "the ward is closed")).contains("Accepted", "stopping " + GUEST);
         stopNodeAfterGuest(owner);
 
         assertThat(ask(page, GUEST_PAGE, "start")).contains("does not start yet", "its newest volume is on " + owner);
-        assertThat(send(page, "the ward is open")).contains("Accepted", GUEST + " is wanted started");
+        assertThat(send(page, "the ward is open")).contains("Accepted", "starting " + GUEST);
         assertThat(logged("the ward is closed").request()).isEqualTo(new OperatorCommand.RequestStop(GUEST));
         assertThat(logged("the ward is open").request()).isEqualTo(new OperatorCommand.RequestStart(GUEST));
         assertThat(cluster.events(GuestRequested.class))
@@ -111,7 +111,7 @@ class ConsoleActsIT {
 
         String question = ask(page, GUEST_PAGE, "accept-loss");
         assertThat(page.text(".act .notice.bad")).contains("This cannot be undone");
-        assertThat(send(page, "no time to wait")).contains("Accepted", "newest data is accepted");
+        assertThat(send(page, "no time to wait")).contains("Accepted", "the loss of the newest data");
         assertThat(question)
                 .contains("starts on node "
                         + promotedAsSeen("no time to wait", owner).node());

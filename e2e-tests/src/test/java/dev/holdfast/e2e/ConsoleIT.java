@@ -336,7 +336,8 @@ class ConsoleIT {
                   timeout: 500ms
                   startWithin: 2s
                 """.formatted(MARKUP));
-        assertThat(cluster.holdfast("guest", "add", file.toString()).text()).contains("broken is declared");
+        assertThat(cluster.holdfast("guest", "add", file.toString()).text())
+                .contains("Saved the specification of broken");
 
         for (ConsolePage each : tabs) {
             each.await("#verdict[data-state=trouble]");

@@ -99,7 +99,7 @@ class ForeignClientIT {
             String address = cluster.processes().config().net() + ".100.2";
             try (OutsidePrograms.Running follower = programs.start(example("follow_events.py", "--json", "--from-beginning"))) {
                 assertThat(said(0, "declare_guest.py", GUEST, "--address", address, "--who", "foreigner", "--why", "to be read"))
-                        .isEqualTo("files is declared");
+                        .isEqualTo("saved the specification of files");
                 cluster.await("the follower sees the guest answer", Duration.ofSeconds(90), () -> decided(follower, "GuestAnswering"));
                 proveItAnswers(address);
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "start",
         description = {
             "Measure how long a command, a new cluster and a node take to start.",
-            "Each run makes a cluster, asks for its status five times, and restarts one node. Times are medians.",
+            "Each run makes a cluster, runs four commands five times each, and restarts one node. Times are medians.",
         },
         footer = "  ./holdfast bench start --beside ../last-release/holdfast")
 final class StartCommand extends Verb {
@@ -40,10 +40,20 @@ final class StartCommand extends Verb {
             description = "Runs of each installation. Default: ${DEFAULT-VALUE}")
     private int runs;
 
+    @Option(
+            names = "--guests",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Stopped guests in each cluster. Default: ${DEFAULT-VALUE}")
+    private int guests;
+
     @Override
     public Integer call() {
         if (runs < 1) {
             throw Failure.badInput("--runs " + runs + ": must be 1 or more");
+        }
+        if (guests < 1) {
+            throw Failure.badInput("--guests " + guests + ": must be 1 or more");
         }
         if (other != null && !(Files.isRegularFile(other) && Files.isExecutable(other))) {
             throw Failure.badInput("--beside " + other + ": must be the program 'holdfast' of another installation");
@@ -67,7 +77,7 @@ final class StartCommand extends Verb {
     private List<Time> measure(String launcher) {
         try {
             Path data = Files.createTempDirectory("holdfast-start");
-            List<Time> times = new StartRun(launcher, data).measure();
+            List<Time> times = new StartRun(launcher, data, guests).measure();
             FileTree.delete(data);
             times.forEach(time -> screen().progress(launcher + " " + text(time)));
             return times;

@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** One run of {@code bench start}: the commands of one installation, as a user types them, on a new cluster. */
-record StartRun(String launcher, Path data) {
+record StartRun(String launcher, Path data, int guests) {
 
-    private static final int STATUS_CALLS = 5;
+    private static final int CALLS = 5;
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final double TICKS_PER_SECOND = 100;
     private static final int CHILDREN_USER_TICKS = 13;
@@ -20,7 +21,10 @@ record StartRun(String launcher, Path data) {
 
     /** What is measured. */
     enum Step {
+        VERSION("--version"),
         STATUS("status --short"),
+        LIST("guest list"),
+        CHANGE("guest set"),
         UP("up"),
         RESTART("node start c");
 
@@ -44,10 +48,13 @@ record StartRun(String launcher, Path data) {
         Runtime.getRuntime().addShutdownHook(powerOff);
         try {
             List<Time> times = new ArrayList<>(List.of(time(Step.UP, "a", "b", "c")));
-            // Unmeasured, so that the nodes are idle and the files are cached.
-            command(Step.STATUS.label()).run();
-            for (int call = 0; call < STATUS_CALLS; call++) {
-                times.add(time(Step.STATUS));
+            addGuests();
+            for (Step step : List.of(Step.VERSION, Step.STATUS, Step.LIST, Step.CHANGE)) {
+                // Unmeasured, so that the nodes are idle and the files are cached.
+                command(words(step)).run();
+                for (int call = 0; call < CALLS; call++) {
+                    times.add(time(step));
+                }
             }
             require("node stop c");
             times.add(time(Step.RESTART, "c"));
@@ -56,6 +63,19 @@ record StartRun(String launcher, Path data) {
             powerOff();
             Runtime.getRuntime().removeShutdownHook(powerOff);
         }
+    }
+
+    /** They are stopped, so that the host stays idle. */
+    private void addGuests() throws IOException {
+        Path file = data.resolve("guest.yaml");
+        for (int guest = 0; guest < guests; guest++) {
+            Files.writeString(file, "name: g" + guest + "\ncommand: [sleep, infinity]\nrequestedState: stopped\n");
+            require("guest add " + file);
+        }
+    }
+
+    private static String words(Step step) {
+        return step == Step.CHANGE ? step.label() + " g0 environment.N=n" + System.nanoTime() : step.label();
     }
 
     private void powerOff() {
@@ -67,7 +87,7 @@ record StartRun(String launcher, Path data) {
     private Time time(Step step, String... startedNodes) throws IOException {
         double cpu = -cpuOfEndedChildren();
         long begun = System.nanoTime();
-        require(step.label());
+        require(words(step));
         double seconds = (System.nanoTime() - begun) / 1e9;
         cpu += cpuOfEndedChildren();
         for (String node : startedNodes) {
@@ -91,9 +111,9 @@ record StartRun(String launcher, Path data) {
     private Command command(String words) {
         List<String> line = new ArrayList<>(List.of(launcher));
         line.addAll(List.of(words.split(" ")));
-        line.addAll(List.of("--data", data.toString()));
         return Command.of(line)
-                .with(process -> process.environment().put("HOLDFAST_NO_BUILD", "1"))
+                .with(process -> process.environment()
+                        .putAll(Map.of("HOLDFAST_NO_BUILD", "1", "HOLDFAST_DATA", data.toString())))
                 .within(LIMIT)
                 .withErrors();
     }

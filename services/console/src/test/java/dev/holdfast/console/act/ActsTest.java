@@ -45,7 +45,7 @@ class ActsTest {
         assertThat(text(desk.get(ADMIN, STOP))).contains("db stops on node a");
 
         assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching", "who", "not me")))
-                .contains("db is wanted stopped");
+                .contains("stopping db");
 
         assertThat(desk.written.getFirst().summary()).isEqualTo("oncall asks RequestStop db: patching");
         assertThat(buttonsOfDb()).containsExactly("Start");

@@ -276,7 +276,7 @@ public final class Mirroring extends MirrorReporting {
             return stay();
         }
         return facts.machine().isRecovered()
-                ? stay().in(new Alone())
+                ? stay().in(new Alone()).and(new MirrorAction.Release())
                 : step(duty, new MirrorAction.Release(), new MirrorAction.StartSnapshots(), new MirrorAction.Recover());
     }
 
@@ -473,5 +473,4 @@ public final class Mirroring extends MirrorReporting {
         boolean isDisarmed = facts.others().nodes().stream().anyMatch(NodeState::isDisarmed);
         return Optional.of(reportLost(duty, isDisarmed ? "the cluster is disarmed" : "it leaves that node"));
     }
-
 }

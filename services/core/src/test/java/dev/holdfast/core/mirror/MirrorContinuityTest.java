@@ -128,5 +128,4 @@ class MirrorContinuityTest {
         owner.pass(1);
         return owner;
     }
-
 }

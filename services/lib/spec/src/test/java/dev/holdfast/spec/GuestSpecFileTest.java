@@ -258,6 +258,12 @@ class GuestSpecFileTest {
     }
 
     @Test
+    void aNoBreakSpaceIsNamedAtItsLine() {
+        assertThat(refused(parse("name: g\nmachine:\u00a0\n  memory: 1GiB\n")).getFirst().toString())
+                .isEqualTo("guest.yaml:2: has a no-break space after \"machine:\". Use a plain space");
+    }
+
+    @Test
     void aFileThatCannotBeAGuestSpecIsRefusedAsAWhole(@TempDir Path folder) throws IOException {
         assertThat(refused(GuestSpecFile.read(folder)).getFirst().rule()).startsWith("is a folder");
         assertThat(refused(GuestSpecFile.read(folder.resolve("none.yaml"))).getFirst().toString())

@@ -17,6 +17,7 @@ import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.client.WritePause;
 import dev.holdfast.replication.datapath.DataPath;
+import dev.holdfast.replication.datapath.MirrorRoute;
 import dev.holdfast.replication.datapath.RelayStatus;
 import dev.holdfast.storage.volume.Failure;
 import java.io.IOException;
@@ -93,6 +94,9 @@ final class MachineMirror {
         }
         if (disks.cut(sequence)) {
             machine.drain();
+        } else if (!closed && writesWait()) {
+            // Without the cut, the snapshot may lack a write that the mirror has confirmed.
+            throw new IOException(PROCESS_ENDED);
         }
     }
 
@@ -340,8 +344,7 @@ final class MachineMirror {
                 if (!(duty.state() instanceof MirrorState.Adopting)) {
                     disks.listen();
                 }
-                Departure.stay(machine);
-                Arrival.finishFor(machine);
+                whileLinkWorks(this::finishMigrations);
                 isRecovered = true;
             }
             case MirrorAction.GiveUpMigration(String target, String reason) -> giveUpMigration(target, reason);
@@ -369,13 +372,30 @@ final class MachineMirror {
             if (attaches) {
                 disks.attach();
             }
-            disks.connect(to, node.peers().mirrorRoutes().apply(to.node()));
+            MirrorRoute route = node.peers().mirrorRoutes().apply(to.node());
+            whileLinkWorks(() -> disks.connect(to, route));
             if (withFirmware) {
                 disks.includeFirmware(to.generation());
             }
         } catch (IOException | RuntimeException failed) {
             connectFailure = String.valueOf(MirrorNode.reason(failed));
             disks.release(to.generation());
+        }
+    }
+
+    private void finishMigrations() throws IOException {
+        Departure.stay(machine);
+        Arrival.finishFor(machine);
+    }
+
+    /** For what can wait long on QEMU or on another node. Writes would wait with it, if a mirror in sync failed meanwhile (rule M9). */
+    private void whileLinkWorks(SlowWork.Work work) throws IOException {
+        if (duty.state().isBound() && duty.state().presentLink().isPresent()) {
+            SlowWork.await(
+                    work,
+                    () -> statusOf(duty.state().presentLink(), disks.status()).failure());
+        } else {
+            work.run();
         }
     }
 

@@ -132,9 +132,10 @@ final class RelayedDisks implements Closeable {
                 for (var disk : machine.disks().entrySet()) {
                     drive(qemu, disk).detach();
                 }
-                Files.delete(machine.sockets().relay());
+                // In this order: a relay that outlives its socket's file would never be used or ended again.
+                close();
+                Files.deleteIfExists(machine.sockets().relay());
             }
-            close();
         }
     }
 

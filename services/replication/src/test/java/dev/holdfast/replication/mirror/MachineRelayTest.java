@@ -247,5 +247,4 @@ class MachineRelayTest extends RelayedMachine {
             return true;
         }
     }
-
 }

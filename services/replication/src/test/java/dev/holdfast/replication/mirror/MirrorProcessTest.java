@@ -79,5 +79,4 @@ class MirrorProcessTest extends RelayedMachine {
 
         assertReplays(2, replica);
     }
-
 }

@@ -213,18 +213,12 @@ final class MirrorModel implements Model<MirrorModel.World> {
                         .edited(edit -> edit.mirror = world.log().read()),
                 new MirrorFacts.Others(state.nodes().values(), state.guests().values(), owner.replicated, Set.of()),
                 MirrorFacts.Here.AT_WORK,
-                new MirrorFacts.Machine(true, true, false, world.relay().serves() && isPastRelease(world)),
+                new MirrorFacts.Machine(true, true, false, world.relay().serves()),
                 MirrorFacts.Volume.SOUND,
                 statusOf(own.presentLink(), world.relay()),
                 statusOf(own.nextLink(), world.relay()),
                 List.copyOf(world.relay().links().keySet()),
                 owner.handover);
-    }
-
-    /** A service that takes over recovers in the step that releases. */
-    private static boolean isPastRelease(World world) {
-        return !(world.duty().state() instanceof MirrorState.TakingOver)
-                || world.relay().links().isEmpty();
     }
 
     private LinkStatus statusOf(Optional<Link> link, Relay relay) {
@@ -237,6 +231,10 @@ final class MirrorModel implements Model<MirrorModel.World> {
 
     @Override
     public @Nullable String violation(World world) {
+        if (world.duty().state() instanceof MirrorState.Alone
+                && !world.relay().links().isEmpty()) {
+            return "writes wait for a link that nobody tends";
+        }
         Mirror recorded = world.log().recorded();
         if (recorded.stage() != Mirror.Stage.IN_SYNC) {
             boolean hadNoFault = world.faults() == 0 && (world.restarts() == 0 || !world.isDrained());

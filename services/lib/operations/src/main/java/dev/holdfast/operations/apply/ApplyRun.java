@@ -57,7 +57,7 @@ public record ApplyRun(OperationContext context) {
         GuestSpec spec = wanted.specFor(present(step));
         String result = new FirstStart(context, node).runAsWritten(spec);
         if (spec.requestedState() != RequestedState.STARTED) {
-            return guest + " is declared, and only node " + node.name()
+            return "Added " + guest + ". Only node " + node.name()
                     + " may run it. After its first start, apply the folder again to allow the other nodes";
         }
         node.forgetElsewhere(context.data(), guest);

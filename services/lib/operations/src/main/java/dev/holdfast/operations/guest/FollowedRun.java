@@ -6,6 +6,7 @@ import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.overview.GuestPlace;
 import java.time.Duration;
@@ -42,8 +43,8 @@ public final class FollowedRun {
                 return "Guest %s answers on %s after %s.".formatted(name, place.node(), elapsed());
             }
             if (guest.phase() instanceof GuestPhase.Errored errored) {
-                return "Guest %s is in error: %s. See 'guest log %1$s', and then run 'guest clear %1$s'."
-                        .formatted(name, errored.reason());
+                throw Failure.failed("guest %s is in error: %s. See 'guest log %1$s', and then run 'guest clear %1$s'"
+                        .formatted(name, errored.reason()));
             }
             if (place.node() != null) {
                 waitsSince = System.nanoTime();
@@ -58,7 +59,7 @@ public final class FollowedRun {
                     0,
                     0);
         }
-        return changedMeanwhile();
+        throw changedMeanwhile();
     }
 
     public String awaitStop() {
@@ -67,11 +68,11 @@ public final class FollowedRun {
                 return "Stopped %s after %s.".formatted(name, elapsed()) + lastData(guest);
             }
             if (guest.phase() instanceof GuestPhase.Errored errored) {
-                return "Guest %s has not stopped: %s.".formatted(name, errored.reason());
+                throw Failure.failed("guest %s has not stopped: %s".formatted(name, errored.reason()));
             }
             progress.at("Stopping " + name + " on " + guest.runners().getFirst().node(), 0, 0);
         }
-        return changedMeanwhile();
+        throw changedMeanwhile();
     }
 
     private String lastData(GuestState stopped) {
@@ -101,8 +102,9 @@ public final class FollowedRun {
                 : ": " + PlainReason.of(guest.waiting().reason());
     }
 
-    private String changedMeanwhile() {
-        return "Another request has changed %s meanwhile. 'events --guest %<s' shows it.".formatted(name);
+    private Failure changedMeanwhile() {
+        return Failure.failed(
+                "another request has changed %s meanwhile. 'events --guest %<s' shows it".formatted(name));
     }
 
     private String elapsed() {

@@ -1,6 +1,7 @@
 package dev.holdfast.operations.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.guest.GuestSpec;
@@ -8,10 +9,13 @@ import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.spec.GuestSpecFile;
 import dev.holdfast.spec.GuestSpecText;
+import dev.holdfast.spec.yaml.YamlText;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +133,15 @@ class SpecEditTest {
                     assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
                     assertThat(refused).hasMessageContaining(assignment.split("=|\\.")[0]);
                 });
+    }
+
+    @Test
+    void aValueCannotMultiplyItselfByAliases() {
+        String doubled = IntStream.range(0, 24)
+                .mapToObj(level -> ", &a%d [*a%d, *a%<d]".formatted(level + 1, level))
+                .collect(Collectors.joining("", "[&a0 [x]", "]"));
+
+        assertThatIllegalArgumentException().isThrownBy(() -> YamlText.texts(doubled)).withMessageContaining("aliases");
     }
 
     @Test

@@ -12,6 +12,9 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 /** Maps and lists as YAML, and back. A file with known fields is read by {@link YamlSection}. */
 public final class YamlText {
 
+    /** Each may double the text that is written from it, and a node's process may be the one that writes it. */
+    private static final int MOST_ALIASES = 8;
+
     private YamlText() {}
 
     /** With one value a line. */
@@ -26,7 +29,12 @@ public final class YamlText {
 
     /** Maps, lists and texts, so that 15.10 stays as it is typed; throws IllegalArgumentException if it is no YAML. */
     public static Object texts(String text) {
-        return load(text, LoadSettings.builder().setSchema(new FailsafeSchema()).build());
+        return load(
+                text,
+                LoadSettings.builder()
+                        .setSchema(new FailsafeSchema())
+                        .setMaxAliasesForCollections(MOST_ALIASES)
+                        .build());
     }
 
     /** The same with numbers, flags and null, as in JSON. */
