@@ -46,11 +46,11 @@ class ScenarioCommandTest {
 
     @Test
     void aDifferenceIsShownLineByLineAndIsAFailure() throws IOException {
-        Path file = story(STORY.replace("at 2 s", "      +0.3 s  accepted: cleared the error of db\nat 2 s"));
+        Path file = story(STORY.replace("at 2 s", "      +0.3 s  accepted: db's error is cleared\nat 2 s"));
 
         assertThat(run("run", file.toString())).isEqualTo(ExitCode.FAILED);
         assertThat(out.toString()).containsSubsequence(
-                "  expected      +0.3 s  accepted: cleared the error of db",
+                "  expected      +0.3 s  accepted: db's error is cleared",
                 "  happened      +0.1 s  refused: db is not in error",
                 "story DIFFERS in 2 lines");
 
@@ -58,7 +58,7 @@ class ScenarioCommandTest {
         assertThat(out.toString().lines().toList().getLast())
                 .startsWith("{\"scenario\":\"story\",\"title\":\"Nobody does")
                 .contains("\"outcome\":\"differs\"", "\"differences\":2",
-                        "\"missing\":[\"+0.3 s  accepted: cleared the error of db\"]", "\"afterMs\":100");
+                        "\"missing\":[\"+0.3 s  accepted: db's error is cleared\"]", "\"afterMs\":100");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.view.overview.EventFilter;
 import dev.holdfast.view.overview.GuestPlace;
+import dev.holdfast.view.overview.PlainEvents;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,7 +76,8 @@ record Selection(Address address, Situation situation) {
             // A search in the text as it is stored would tell a secret letter by letter.
             wanted = event -> Stream.of(Times.inSeconds(event.summary()), situation.masked(event.summary()))
                     .map(summary -> summary + "\n"
-                            + Sentence.of(event.entity(), summary).text())
+                            + Sentence.of(event.entity(), situation.masked(PlainEvents.summary(event)))
+                                    .text())
                     .allMatch(address::finds);
         }
         return situation.reading().events().stream()

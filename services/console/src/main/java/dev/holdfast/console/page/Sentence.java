@@ -4,7 +4,6 @@ import dev.holdfast.cluster.security.Secrets;
 import dev.holdfast.core.event.Event;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,8 +20,6 @@ public record Sentence(String subject, String what, List<String> reasons) {
 
     /** A colon between quotes or brackets belongs to what stands there. */
     private static final Pattern COLON = Pattern.compile("\"[^\"]*\"|\\([^()]*\\)|(: )");
-
-    private static final Pattern COMMAND = Pattern.compile("(.+?) asks ([A-Z][A-Za-z]+) (\\S+)");
 
     public static Sentence of(Event event, Secrets secrets) {
         return of(event.entity(), secrets.masked(event.summary()));
@@ -48,18 +45,8 @@ public record Sentence(String subject, String what, List<String> reasons) {
         lines.add(text.substring(start));
         return new Sentence(
                 subject,
-                inWords(lines.removeFirst()),
+                lines.removeFirst(),
                 lines.stream().filter(line -> !line.isBlank()).toList());
-    }
-
-    /** The summary of a command holds the name of its record. */
-    private static String inWords(String line) {
-        Matcher command = COMMAND.matcher(line);
-        if (!command.matches()) {
-            return line;
-        }
-        String words = command.group(2).replaceAll("(?<=.)([A-Z])", " $1").toLowerCase(Locale.ROOT);
-        return command.group(1) + " sent the command \"" + words + "\" for " + command.group(3);
     }
 
     /** All its lines, to search in. */

@@ -19,7 +19,6 @@ class SentenceTest {
             db waits: no node fits (b: full; c: full)          | db waits / no node fits (b: full; c: full)
             b sent the alert "clinic: a is fenced": by e-mail  | b sent the alert "clinic: a is fenced" / by e-mail
             db is in error: a: b: c: d at 03:12:31             | db is in error / a / b / c: d at 03:12:31
-            anna asks BeginMaintenance a: new disk             | anna sent the command "begin maintenance" for a / new disk
             db                                                 | db
             """)
     void eachReasonHasALineOfItsOwn(String summary, String lines) {

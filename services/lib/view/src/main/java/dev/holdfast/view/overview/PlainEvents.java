@@ -9,12 +9,14 @@ import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.message.Lapsed;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.reason.PlainReason;
 import dev.holdfast.view.output.Span;
 import dev.holdfast.view.read.Occurrence;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -61,7 +63,7 @@ public final class PlainEvents {
     /** It begins with the name of its node or guest, if the stored summary does. */
     public static String summary(Occurrence occurrence) {
         return switch (occurrence) {
-            case Occurrence.Asked asked -> asked.summary();
+            case Occurrence.Asked asked -> ofCommand(asked.command());
             case Occurrence.Decided decided ->
                 switch (decided.decision().event()) {
                     case NodeEvent event -> ofNode(event, decided.decision().cause());
@@ -69,6 +71,17 @@ public final class PlainEvents {
                     case ClusterEvent event -> event.summary();
                 };
         };
+    }
+
+    private static String ofCommand(OperatorCommand command) {
+        String type = command.request().getClass().getSimpleName();
+        String words = type.replaceAll("(?<=.)([A-Z])", " $1").toLowerCase(Locale.ROOT);
+        return "%s sent the command \"%s\" for %s%s"
+                .formatted(
+                        command.who(),
+                        words,
+                        command.request().target(),
+                        command.why().isBlank() ? "" : ": " + command.why());
     }
 
     private static String ofNode(NodeEvent event, Cause cause) {
@@ -111,7 +124,13 @@ public final class PlainEvents {
                         + switch (it.ending()) {
                             case ASKED -> "";
                             case LOST -> ": its node was lost";
-                            default -> ": " + PlainReason.of(it.proof());
+                            default ->
+                                ": "
+                                        + PlainReason.of(it.proof())
+                                                .replace(
+                                                        " under epoch "
+                                                                + it.runner().epoch(),
+                                                        "");
                         };
             case GuestEvent.PromoteReplica it ->
                 it.guest() + " is to start from its " + (it.mirror() == null ? "replica" : "mirror") + " on "

@@ -12,6 +12,7 @@ import dev.holdfast.core.event.GuestEvent.Ending;
 import dev.holdfast.core.event.MirrorEvent;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.event.Rule;
+import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.Position;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Runner;
@@ -63,6 +64,15 @@ class PlainEventsTest {
         next(migration("its target has ended"));
 
         assertThat(next(ended(Ending.ASKED))).contains("vm no longer runs on a");
+    }
+
+    @Test
+    void aCommandIsNamedInWords() {
+        OperatorCommand command =
+                new OperatorCommand("id", "anna", "new disk", Instant.EPOCH, new OperatorCommand.BeginMaintenance("a"));
+
+        assertThat(events.next(new Occurrence.Asked(Instant.EPOCH, 0, command)))
+                .contains("anna sent the command \"begin maintenance\" for a: new disk");
     }
 
     private static Event migration(@Nullable String failure) {
