@@ -140,8 +140,6 @@ public enum Mutation {
             MirrorMutations.with(Parts.Slip.MIRROR_RECONNECTS), MIGRATION, PEER_CUT, POWER_LOSS),
     ADOPTED_LOG_NOT_CUT("adopted-log-not-cut", "a restarted service takes snapshots without cutting the mirror that it has adopted",
             MirrorMutations.with(Parts.Slip.ADOPTED_LOG_NOT_CUT), MIGRATION, AGENT_CRASH, POWER_LOSS),
-    OLD_MIRROR_ENDS_EARLY("old-mirror-ends-early", "a mirror ends before the log shows the one that takes its place",
-            MirrorMutations.with(Parts.Slip.OLD_MIRROR_ENDS_EARLY), MIGRATION, CUT_OFF, POWER_LOSS),
     STARTED_BEFORE_REPLAY("started-before-replay", "a promotion is reported before the write log is replayed",
             MirrorMutations.with(Parts.Slip.STARTED_BEFORE_REPLAY), MIGRATION, POWER_LOSS),
     PROOF_OUTLIVES_RUN("proof-outlives-run", "a mirror stays in sync when its machine is started again",

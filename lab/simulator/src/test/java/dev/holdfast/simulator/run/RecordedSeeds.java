@@ -44,6 +44,7 @@ final class RecordedSeeds {
             case SYNC_BEFORE_SNAPSHOT -> 21;
             case GENERATION_NOT_COMPARED -> 5;
             case MIRROR_RECONNECTS -> 45;
+            case ADOPTED_LOG_NOT_CUT -> 39;
             case PROOF_OUTLIVES_RUN -> 155;
             case SOURCE_LEFT_BEHIND -> 5;
             case LOG_DELETED_AT_RESTART -> 5;

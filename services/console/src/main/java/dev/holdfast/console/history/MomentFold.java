@@ -2,7 +2,6 @@ package dev.holdfast.console.history;
 
 import dev.holdfast.audit.fold.Past;
 import dev.holdfast.audit.history.History;
-import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.live.Reading;
 import dev.holdfast.console.page.Times;
 import dev.holdfast.core.event.Decision;
@@ -88,7 +87,7 @@ final class MomentFold {
             events.addFirst(new Occurrence.Asked(turn.recordedAt(), turn.entry(), command));
         }
         for (JournalDecision each : turn.decisions()) {
-            if (Lanes.isNews(each.decision().event())) {
+            if (News.is(each.decision())) {
                 events.addFirst(new Occurrence.Decided(turn.recordedAt(), each.entry(), each.decision()));
                 earlier = reached.isBefore(moment) && reached.isAfter(Instant.EPOCH) ? reached : earlier;
             }
@@ -106,8 +105,7 @@ final class MomentFold {
         for (int turns = 0; turns < TURNS_AHEAD && past.hasNext(); turns++) {
             Past.Turn turn = past.next();
             reach(turn);
-            if (turn.decisions().stream()
-                    .anyMatch(each -> Lanes.isNews(each.decision().event()))) {
+            if (turn.decisions().stream().anyMatch(each -> News.is(each.decision()))) {
                 return Optional.of(reached);
             }
         }
@@ -115,7 +113,7 @@ final class MomentFold {
     }
 
     private static Predicate<Decision> news(Predicate<Decision> wanted) {
-        return wanted.and(decision -> Lanes.isNews(decision.event()));
+        return wanted.and(News::is);
     }
 
     private static Stream<Occurrence> before(Past.Turn first, Reading present) {

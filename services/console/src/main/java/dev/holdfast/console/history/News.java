@@ -2,6 +2,7 @@ package dev.holdfast.console.history;
 
 import dev.holdfast.audit.timeline.Lanes;
 import dev.holdfast.console.live.Reading;
+import dev.holdfast.core.event.Decision;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.view.read.Occurrence;
 import java.util.Optional;
@@ -12,9 +13,11 @@ public final class News {
     private News() {}
 
     public static boolean is(Occurrence event) {
-        return !(event instanceof Occurrence.Decided decided)
-                || Lanes.isNews(decided.decision().event())
-                        && !(decided.decision().event() instanceof NodeEvent.NodeChecked);
+        return !(event instanceof Occurrence.Decided decided) || is(decided.decision());
+    }
+
+    static boolean is(Decision decision) {
+        return Lanes.isNews(decision.event()) && !(decision.event() instanceof NodeEvent.NodeChecked);
     }
 
     static Optional<Occurrence.Decided> newest(Reading reading) {

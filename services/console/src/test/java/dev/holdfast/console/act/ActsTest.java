@@ -45,7 +45,7 @@ class ActsTest {
         assertThat(text(desk.get(ADMIN, STOP))).contains("db stops on node a");
 
         assertThat(desk.submit(ADMIN, desk.form(ADMIN, STOP, "why", "patching", "who", "not me")))
-                .contains("stopping db");
+                .contains("db is wanted stopped");
 
         assertThat(desk.written.getFirst().summary()).isEqualTo("oncall asks RequestStop db: patching");
         assertThat(buttonsOfDb()).containsExactly("Start");

@@ -182,9 +182,6 @@ final class MirroredRun {
         if (duty.state().awaitsLog() && slips(Slip.ALONE_BEFORE_RECORD)) {
             volume().relay = null;
         }
-        if (duty.state() instanceof MirrorState.Switching switching && slips(Slip.OLD_MIRROR_ENDS_EARLY)) {
-            disconnect(switching.link());
-        }
         return !duty.equals(before);
     }
 

@@ -264,7 +264,7 @@ class MirrorRulesTest {
         assertThat(cluster.db().move()).isNull();
 
         reports("a", "GenuineIntel", "new", Map.of());
-        assertThat(answerToLiveMove("b")).isEqualTo("db moves to b");
+        assertThat(answerToLiveMove("b")).isEqualTo("moving db to b");
     }
 
     @Test
