@@ -14,6 +14,14 @@ import java.util.Map;
 record StartRun(String launcher, Path data, int guests) {
 
     private static final int CALLS = 5;
+    private static final int FIRST_PORT = 8000;
+    private static final String GUEST = """
+            name: g%d
+            command: [sleep, infinity]
+            port: %d
+            probe: {kind: tcp}
+            requestedState: stopped
+            """;
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final double TICKS_PER_SECOND = 100;
     private static final int CHILDREN_USER_TICKS = 13;
@@ -69,7 +77,7 @@ record StartRun(String launcher, Path data, int guests) {
     private void addGuests() throws IOException {
         Path file = data.resolve("guest.yaml");
         for (int guest = 0; guest < guests; guest++) {
-            Files.writeString(file, "name: g" + guest + "\ncommand: [sleep, infinity]\nrequestedState: stopped\n");
+            Files.writeString(file, GUEST.formatted(guest, FIRST_PORT + guest));
             require("guest add " + file);
         }
     }

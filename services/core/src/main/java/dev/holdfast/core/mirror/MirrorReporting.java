@@ -8,8 +8,10 @@ import dev.holdfast.core.mirror.Mirroring.Step;
 import dev.holdfast.core.state.GuestState;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** What one decision of {@link Mirroring} knows, and the steps that report a mirror or wait for the log to show a report. */
+@NullMarked
 abstract class MirrorReporting {
     private static final Duration REPORT_AGAIN = Duration.ofSeconds(10);
 

@@ -35,6 +35,7 @@ final class CommandCall implements WarmNode {
     private final ByteArrayOutputStream heldBack = new ByteArrayOutputStream();
     private final CompletableFuture<Boolean> isCurrent = new CompletableFuture<>();
     private final CompletableFuture<Boolean> isConfirmed = new CompletableFuture<>();
+    private final long calledNanos = System.nanoTime();
     private volatile boolean hasRead;
     private boolean isCommitted;
 
@@ -135,6 +136,11 @@ final class CommandCall implements WarmNode {
                 .filter(NodeState::isLive)
                 .map(NodeState::name)
                 .toList();
+    }
+
+    @Override
+    public boolean hasJustReadHeartbeat() {
+        return isCurrent.join() && System.nanoTime() - calledNanos < CURRENT_WITHIN.toNanos();
     }
 
     @Override

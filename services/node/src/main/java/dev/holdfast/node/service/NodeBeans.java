@@ -242,6 +242,7 @@ final class NodeBeans {
                 },
                 additions::addTo));
         host.onCarrierLoss(agent::beatEarly);
+        heard.sendEarlyWith(agent::beatEarly);
         return agent;
     }
 

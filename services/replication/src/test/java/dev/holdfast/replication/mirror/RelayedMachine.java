@@ -2,6 +2,7 @@ package dev.holdfast.replication.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.holdfast.core.copy.Mirror;
 import dev.holdfast.core.event.GuestEvent;
@@ -48,12 +49,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a real QEMU, which is told what to write, and its mirror on a second store, through two real mirror processes. */
+@NullMarked
 abstract class RelayedMachine {
     static final Duration PATIENCE = Duration.ofMinutes(1);
     /** Long enough for a write that does not wait. */
@@ -145,7 +148,13 @@ abstract class RelayedMachine {
     }
 
     MirrorNode node(Store store, Optional<GuestState> guest, Consumer<ReplicaReport> reports) {
-        Peers peers = new Peers(List::of, List::of, _ -> null, _ -> null, PATIENCE, 0);
+        Peers peers = new Peers(
+                List::of,
+                List::of,
+                _ -> fail("No replica is sent."),
+                _ -> fail("The test opens each link."),
+                PATIENCE,
+                0);
         return new MirrorNode(
                 "b", store.driver, () -> folder, peers, _ -> guest, reports, _ -> true, () -> false, () -> PATIENCE);
     }

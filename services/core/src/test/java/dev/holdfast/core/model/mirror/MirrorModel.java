@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -208,8 +209,7 @@ final class MirrorModel implements Model<MirrorModel.World> {
         ClusterState state = world.isDrained() ? drained : usual;
         MirrorState own = world.duty().state();
         return new MirrorFacts(
-                state.guests()
-                        .get("db")
+                Objects.requireNonNull(state.guests().get("db"))
                         .edited(edit -> edit.mirror = world.log().read()),
                 new MirrorFacts.Others(state.nodes().values(), state.guests().values(), owner.replicated, Set.of()),
                 MirrorFacts.Here.AT_WORK,

@@ -6,6 +6,7 @@ import dev.holdfast.schemas.TopicCatalogue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * The end of the heartbeat log, and whether it moves. That is seen by watching it: clocks of two machines are compared only
@@ -22,17 +23,19 @@ public final class BeatTail implements AutoCloseable {
     private static final Duration OLDEST = Duration.ofDays(30);
 
     private final TopicTail tail;
+    private final Optional<WarmNode> node;
     private final LastBeats beats = new LastBeats();
     private Instant newestAt;
     private boolean moved;
 
-    private BeatTail(TopicTail tail) {
+    private BeatTail(TopicTail tail, Optional<WarmNode> node) {
         this.tail = tail;
+        this.node = node;
     }
 
     /** Reads the newest heartbeats. */
     public static BeatTail open(ClusterAccess access) {
-        BeatTail beats = new BeatTail(access.tail(TopicCatalogue.NODE_HEARTBEATS));
+        BeatTail beats = new BeatTail(access.tail(TopicCatalogue.NODE_HEARTBEATS), access.warm());
         try {
             beats.tail.fromLast(LastBeats.RECORDS).readToEnd(beats::take);
             return beats;
@@ -60,6 +63,10 @@ public final class BeatTail implements AutoCloseable {
      * not tell. Waits for one for up to two seconds.
      */
     public Duration age() {
+        if (node.filter(WarmNode::hasJustReadHeartbeat).isPresent()) {
+            tail.readToEnd(this::take);
+            return Duration.ZERO;
+        }
         moved = false;
         long begun = System.nanoTime();
         while (!moved && System.nanoTime() - begun < WATCHED.toNanos()) {

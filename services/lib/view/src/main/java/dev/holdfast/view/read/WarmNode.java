@@ -20,6 +20,9 @@ public interface WarmNode {
     /** The voters whose brokers are worth asking first. */
     List<String> liveVoters();
 
+    /** Whether the node has read a heartbeat since the call, and the call is so young that this still shows a moving log. It may wait. */
+    boolean hasJustReadHeartbeat();
+
     /** The brokers have accepted the caller's login. */
     void hasRead();
 
