@@ -182,7 +182,11 @@ final class TestCluster implements AutoCloseable {
 
     /** As {@link #withDatabase(String, Duration)}, with another guest of the demo instead of the database. */
     static TestCluster with(DemoGuest guest, Duration interval) {
-        return shared(guest.name(), Blueprint.of(3, "fast")).started(test -> {
+        return with(guest, interval, Blueprint.of(3, "fast"));
+    }
+
+    static TestCluster with(DemoGuest guest, Duration interval, Blueprint blueprint) {
+        return shared(guest.name(), blueprint).started(test -> {
             guest.prepare(test.processes());
             test.add(guest.spec(test.machines.guestAddress(), test.machines.evidence(), interval));
         });

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,5 +179,23 @@ class QuorumWatchTest {
             now = now.plusSeconds(60);
             watch.see(look, Duration.ofMinutes(1), now).join();
         }
+    }
+
+    @Test
+    void aSignOfAStolenPasswordIsSentOnceAnHourAndOnlyIfAlertsAreOn() {
+        LoginAlerts logins = new LoginAlerts("clinic", "a", folder.resolve(AlertMemory.NAME), outbox, () -> now);
+        logins.raise(LoginAlerts.Sign.RECOVERY_CODE, "early").join();
+        minutes(1, WELL);
+
+        IntStream.range(0, LoginAlerts.WRONG_PASSWORDS - 1).forEach(_ -> logins.wrongPassword("typist"));
+        IntStream.range(0, 10 * LoginAlerts.WRONG_PASSWORDS).forEach(_ -> logins.wrongPassword("guessed"));
+        logins.raise(LoginAlerts.Sign.FACTOR_LOCKED, "night").join();
+        logins.raise(LoginAlerts.Sign.FACTOR_LOCKED, "night").join();
+        now = now.plus(Duration.ofHours(1));
+        logins.raise(LoginAlerts.Sign.FACTOR_LOCKED, "night").join();
+
+        assertThat(tried).extracting(Alert::headline).containsExactly(
+                "Many wrong passwords for guessed", "The second factor of night is locked", "The second factor of night is locked");
+        assertThat(tried.getLast().text()).contains("holdfast security password night");
     }
 }

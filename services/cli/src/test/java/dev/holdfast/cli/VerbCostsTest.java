@@ -55,7 +55,7 @@ class VerbCostsTest {
             settings show, settings set, settings gap, schemas list, schemas register,
             security list, security renew, security password, security certificate, security lifetime,
             security user add, security user list, security user role, security user renew, security user remove,
-            security factor, security user factor, login, logout,
+            security groups, security factor, security user factor, login, logout,
             security authority renew, security authority retire,
             replay, what-if, audit, audit sign, why, timeline, export, import, receipt, links status, links heal""",
             "is halted by the cluster before it costs anything",

@@ -149,7 +149,7 @@ public final class OutsideProbes implements AutoCloseable {
         Placeholders values = new Placeholders(
                 spec.name(), "", target.address(), target.port(), runner.node(), runner.epoch(), "", "");
         try {
-            return Probe.of(spec, values, null);
+            return Probe.of(spec, values, null).inNode();
         } catch (InvalidGuestSpec incomplete) {
             return Probe.unusable(spec, incomplete);
         }

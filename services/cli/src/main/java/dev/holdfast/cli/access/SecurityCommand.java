@@ -17,5 +17,6 @@ import picocli.CommandLine.Command;
             "  ./holdfast security user add nightshift --role operate",
         },
         subcommands = {SecurityEnable.class, SecurityList.class, SecurityRenew.class, SecurityPassword.class, SecurityCertificate.class,
-            SecurityUser.class, SecurityFactor.class, SecurityRevoke.class, SecurityAuthority.class, SecurityLifetime.class})
+            SecurityUser.class, SecurityFactor.class, SecurityRevoke.class, SecurityAuthority.class, SecurityLifetime.class,
+            SecurityGroups.class})
 public final class SecurityCommand extends Group implements TopCommand {}

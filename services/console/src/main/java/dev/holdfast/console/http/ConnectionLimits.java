@@ -1,5 +1,6 @@
 package dev.holdfast.console.http;
 
+import dev.holdfast.messaging.security.ConnectionPlaces;
 import io.micronaut.http.netty.channel.ChannelPipelineCustomizer;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.netty.channel.Channel;
@@ -10,9 +11,9 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.WriteTimeoutHandler;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Closes connections that are too many, or too slow to send a request or to take an answer. */
@@ -20,7 +21,7 @@ final class ConnectionLimits implements NettyServerCustomizer {
 
     static final int MOST_CONNECTIONS = 500;
 
-    private final Semaphore connections = new Semaphore(MOST_CONNECTIONS);
+    private final ConnectionPlaces connections = new ConnectionPlaces(MOST_CONNECTIONS);
     private final Duration requestWithin;
     private final Duration writeWithin;
     private volatile Channel listener;
@@ -51,11 +52,9 @@ final class ConnectionLimits implements NettyServerCustomizer {
     }
 
     private void limit(Channel connection) {
-        if (!connections.tryAcquire()) {
-            connection.close();
-            return;
-        }
-        connection.closeFuture().addListener(_ -> connections.release());
+        String address = connection.remoteAddress() instanceof InetSocketAddress from ? from.getAddress().getHostAddress() : "";
+        ConnectionPlaces.Place place = connections.take(address, connection::close);
+        connection.closeFuture().addListener(_ -> place.close());
         String codec = ChannelPipelineCustomizer.HANDLER_HTTP_SERVER_CODEC;
         connection
                 .pipeline()

@@ -4,7 +4,9 @@ import dev.holdfast.console.http.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -23,6 +25,10 @@ public final class Attempts {
     /** Each check opens Kafka clients. */
     private static final int MOST_AT_ONCE = 4;
 
+    /** So that a person from another address waits for only a few checks. */
+    private static final int MOST_OF_ONE_ADDRESS = 8;
+
+    private final Map<String, Integer> checksByClient = new HashMap<>();
     private final InstantSource clock;
     private final Pause pause;
     private final LinkedHashMap<String, Failures> failures = new LinkedHashMap<>();
@@ -45,13 +51,21 @@ public final class Attempts {
         String key = Tokens.hash(client + " " + name);
         try {
             pause.take(reserve(key));
-            if (!checks.tryAcquire(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw tooMany();
+            try {
+                if (count(client, 1) > MOST_OF_ONE_ADDRESS || !checks.tryAcquire(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+                    throw tooMany();
+                }
+                return checked(key, check);
+            } finally {
+                count(client, -1);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw new Refusal(503, "The console is stopping.");
         }
+    }
+
+    private Proof checked(String key, Supplier<Proof> check) {
         try {
             Proof proof = check.get();
             settle(key, proof);
@@ -59,6 +73,12 @@ public final class Attempts {
         } finally {
             checks.release();
         }
+    }
+
+    private synchronized int count(String client, int change) {
+        int count = checksByClient.merge(client, change, Integer::sum);
+        checksByClient.remove(client, 0);
+        return count;
     }
 
     private synchronized Duration reserve(String key) {

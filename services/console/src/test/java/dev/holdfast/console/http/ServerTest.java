@@ -379,7 +379,7 @@ class ServerTest {
     }
 
     @Test
-    void oneConnectionTooManyIsClosed() throws IOException {
+    void oneConnectionTooManyClosesTheOldest() throws IOException {
         List<Socket> open = new ArrayList<>();
         try (Server strict = strict(Duration.ofHours(1), Duration.ofHours(1))) {
             TestServer.serve(strict, folder);
@@ -389,8 +389,10 @@ class ServerTest {
                 Client.readUntil(open.getLast(), "303");
             }
             open.add(connect(strict));
+            send(open.getLast(), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
-            assertThat(open.getLast().getInputStream().read()).isEqualTo(-1);
+            Client.readUntil(open.getLast(), "303");
+            assertThat(open.getFirst().getInputStream().readAllBytes()).asString().doesNotContain("HTTP/1.1");
         } finally {
             for (Socket socket : open) {
                 socket.close();

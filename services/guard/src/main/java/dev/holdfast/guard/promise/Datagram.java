@@ -84,6 +84,14 @@ public record Datagram(Kind kind, int path, Ask ask, ServingRuns serving) {
                 || bytes.position(Long.BYTES).get() != VERSION) {
             return Optional.empty();
         }
+        try {
+            return fields(bytes, signed);
+        } catch (IllegalArgumentException impossibleValue) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Datagram> fields(ByteBuffer bytes, int signed) {
         int kind = Byte.toUnsignedInt(bytes.get());
         int path = Byte.toUnsignedInt(bytes.get());
         int flags = Byte.toUnsignedInt(bytes.get());

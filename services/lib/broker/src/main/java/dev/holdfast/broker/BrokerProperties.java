@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 public final class BrokerProperties {
     public static final String CONTROLLER_LISTENER = "CONTROLLER";
     static final String BROKER_LISTENER = "BROKER";
-    private static final String USERS_LISTENER = "USERS";
-    private static final String FORWARDED_LISTENER = "FORWARDED";
+    static final String USERS_LISTENER = "USERS";
+    static final String FORWARDED_LISTENER = "FORWARDED";
 
     /** Environment: the host and port from which {@link Ports#FORWARDED} is forwarded, as clients see them. */
     private static final String FORWARDED_ADDRESS = "HOLDFAST_FORWARDED_ADDRESS";
@@ -104,6 +104,7 @@ public final class BrokerProperties {
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;");
         // KIP-368: a connection shows its password again, so one that was changed ends it.
         properties.setProperty(users + "scram-sha-512.connections.max.reauth.ms", "30000");
+        ClientLimits.configure(properties);
         properties.setProperty("ssl.principal.mapping.rules", "RULE:^CN=([a-z]+),.*$/$1/,RULE:^CN=(program[.][a-z0-9.-]+),.*$/$1/");
         properties.setProperty("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         properties.setProperty(

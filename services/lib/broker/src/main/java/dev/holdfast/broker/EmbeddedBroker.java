@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import kafka.network.SocketServer;
 import kafka.server.BrokerServer;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaConfig;
@@ -49,6 +50,7 @@ final class EmbeddedBroker {
     private final BrokerServer broker;
     private final HungLeader leader;
     private final ConnectionGate gate;
+    private final ClientLimits clients = new ClientLimits();
     private final BrokerRoles roles;
     private final StallWatch stalls;
 
@@ -77,10 +79,17 @@ final class EmbeddedBroker {
             }
         };
         ResentAssignments assignments = new ResentAssignments();
+        GroupLimit groups = new GroupLimit();
         broker = new BrokerServer(shared) {
             @Override
             public GroupCoordinator groupCoordinator() {
-                return assignments.around(super.groupCoordinator());
+                GroupCoordinator kafka = assignments.around(super.groupCoordinator());
+                return node.cluster().secure() ? groups.around(kafka) : kafka;
+            }
+
+            @Override
+            public void socketServer_$eq(SocketServer server) {
+                super.socketServer_$eq(limited(server));
             }
 
             /** Scala's setter, by which the broker keeps the cache that it has just made. */
@@ -90,7 +99,12 @@ final class EmbeddedBroker {
             }
         };
         stalls = new StallWatch(broker, assignments, Timing.named(config.cluster().profile()));
-        controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2());
+        controller = new ControllerServer(shared, KafkaRaftServer.configSchema(), storage._2()) {
+            @Override
+            public void socketServer_$eq(SocketServer server) {
+                super.socketServer_$eq(limited(server));
+            }
+        };
         roles = new BrokerRoles(config.id(), shared, controller, this::follow);
         leader = new HungLeader(config, folder.kafka(), controller, broker);
         gate = new ConnectionGate(folder.kafka(), Timing.named(config.cluster().profile()), this.config.maxConnectionsPerIp());
@@ -125,6 +139,13 @@ final class EmbeddedBroker {
         SilentMembers.watch(node, broker);
         stalls.watch();
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));
+    }
+
+    private SocketServer limited(SocketServer server) {
+        if (server != null && node.cluster().secure()) {
+            clients.watch(server);
+        }
+        return server;
     }
 
     BrokerRoles roles() {
@@ -197,6 +218,7 @@ final class EmbeddedBroker {
     private boolean shutDown(Runnable ofBroker, Duration limit) {
         leader.close();
         gate.close();
+        clients.close();
         stalls.close();
         AtomicBoolean complete = new AtomicBoolean();
         Thread shutdown = Thread.ofPlatform().daemon().name("broker-shutdown").start(() -> {

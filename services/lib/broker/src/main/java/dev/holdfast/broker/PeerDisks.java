@@ -8,7 +8,6 @@ import dev.holdfast.core.node.Majority;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +49,7 @@ public final class PeerDisks implements AutoCloseable {
 
     private CompletableFuture<Boolean> ask(String other, Predicate<String> question) {
         URI uri = URI.create("http://" + config.cluster().hostOf(other) + ":" + Ports.HTTP + "/disks");
-        return client.sendAsync(HttpRequest.newBuilder(uri).GET().timeout(ANSWER).build(), BodyHandlers.ofString())
+        return client.sendAsync(HttpRequest.newBuilder(uri).GET().timeout(ANSWER).build(), PlainHttp.shortText())
                 .thenApply(answer -> answer.statusCode() == 200 && question.test(answer.body()))
                 .exceptionally(noAnswer -> false);
     }

@@ -22,8 +22,11 @@ public final class Probe {
     private final Callable<?> question;
     private final Duration timeout;
     private final Deadline deadline;
+    private final String guest;
+    private boolean isInNode;
 
     private Probe(String guest, Callable<?> question, Duration timeout) {
+        this.guest = guest;
         this.question = question;
         this.timeout = timeout;
         this.deadline = new Deadline("probe-" + guest);
@@ -52,6 +55,12 @@ public final class Probe {
         return new Probe(spec.name(), question, spec.probe().timing().timeout());
     }
 
+    /** For a node's process, which must not run a database's driver: see {@link SqlProcess}. */
+    public Probe inNode() {
+        isInNode = true;
+        return this;
+    }
+
     private static Void ping(GuestAgent agent) throws IOException {
         try {
             agent.ping();
@@ -74,6 +83,10 @@ public final class Probe {
      * @throws InterruptedException if the caller was interrupted while it waited
      */
     public ProbeResult ask() throws InterruptedException {
+        return isInNode && question instanceof SqlQuestion sql ? SqlProcess.ask(guest, sql, timeout) : ask(deadline, question, timeout);
+    }
+
+    static ProbeResult ask(Deadline deadline, Callable<?> question, Duration timeout) throws InterruptedException {
         long begun = System.nanoTime();
         try {
             deadline.call(question, timeout);
@@ -81,6 +94,9 @@ public final class Probe {
         } catch (TimeoutException late) {
             return new ProbeResult.Failing("no answer within %d ms".formatted(timeout.toMillis()));
         } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof OutOfMemoryError) {
+                return new ProbeResult.Refusing("the answer does not fit into the probe's memory. Check probe.url and probe.query");
+            }
             String reason = oneLine(failed.getCause());
             return failed.getCause() instanceof Refused ? new ProbeResult.Refusing(reason) : new ProbeResult.Failing(reason);
         }

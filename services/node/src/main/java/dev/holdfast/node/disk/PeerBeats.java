@@ -13,7 +13,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +55,7 @@ final class PeerBeats implements AutoCloseable {
 
     private CompletableFuture<Optional<KnownBeats>> ask(String other, int port) {
         URI uri = URI.create("http://" + config.cluster().hostOf(other) + ":" + port + PATH);
-        return client.sendAsync(HttpRequest.newBuilder(uri).GET().timeout(ANSWER).build(), BodyHandlers.ofString())
+        return client.sendAsync(HttpRequest.newBuilder(uri).GET().timeout(ANSWER).build(), PlainHttp.shortText())
                 .thenApply(PeerBeats::read)
                 .exceptionally(noAnswer -> Optional.empty());
     }

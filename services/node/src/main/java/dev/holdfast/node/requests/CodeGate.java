@@ -1,5 +1,6 @@
 package dev.holdfast.node.requests;
 
+import dev.holdfast.alerts.LoginAlerts;
 import dev.holdfast.cluster.factor.CodeCheck;
 import dev.holdfast.cluster.factor.FactorFile;
 import dev.holdfast.cluster.factor.FactorUse;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,13 +47,15 @@ final class CodeGate {
     private final Exchange exchange;
     private final FactorFile file;
     private final InstantSource clock;
+    private final BiConsumer<LoginAlerts.Sign, String> signs;
 
     /** As {@link dev.holdfast.cluster.wire.FactorPeers#exchange}. */
     interface Exchange {
         Map<String, VoterFactors> with(Collection<String> voters, List<HeldFactor> factors);
     }
 
-    CodeGate(String node, List<String> others, Exchange exchange, FactorFile file, InstantSource clock) {
+    CodeGate(String node, List<String> others, Exchange exchange, FactorFile file, InstantSource clock, BiConsumer<LoginAlerts.Sign, String> signs) {
+        this.signs = signs;
         this.node = node;
         this.others = List.copyOf(others);
         this.exchange = exchange;
@@ -85,12 +89,18 @@ final class CodeGate {
         List<Instant> clocks = Stream.concat(
                         Stream.of(clock.instant()), peers.values().stream().map(VoterFactors::clock))
                 .toList();
+        int recoveryCodes = file.find(id).map(before -> before.use().recoveryCodesLeft()).orElse(0);
         Optional<CodeCheck> checked = file.check(id, code, clocks);
         Optional<HeldFactor> held = file.find(id);
         if (checked.isEmpty() || held.isEmpty()) {
             return new Admission.Unknown(NO_KEY);
         }
         CodeCheck check = checked.get();
+        if (check.result() == CodeCheck.Result.WRONG && check.next().isLocked()) {
+            signs.accept(LoginAlerts.Sign.FACTOR_LOCKED, name);
+        } else if (check.result() == CodeCheck.Result.ACCEPTED && check.next().recoveryCodesLeft() < recoveryCodes) {
+            signs.accept(LoginAlerts.Sign.RECOVERY_CODE, name);
+        }
         HeldFactor theirs = VoterFactors.merged(
                         exchange.with(peers.keySet(), List.of(held.get())).values())
                 .get(id);

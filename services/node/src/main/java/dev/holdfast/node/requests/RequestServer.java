@@ -1,8 +1,10 @@
 package dev.holdfast.node.requests;
 
+import dev.holdfast.alerts.LoginAlerts;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.factor.FactorFile;
 import dev.holdfast.cluster.security.NodeSecrets;
@@ -16,6 +18,7 @@ import dev.holdfast.encoding.Codecs;
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.Source;
 import dev.holdfast.messaging.security.AccessList;
+import dev.holdfast.messaging.security.ConnectionPlaces;
 import dev.holdfast.messaging.security.NodeCertificate;
 import dev.holdfast.messaging.security.PeerTls;
 import dev.holdfast.messaging.security.Person;
@@ -27,15 +30,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
@@ -47,9 +48,10 @@ import org.slf4j.LoggerFactory;
 public final class RequestServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
-    private static final int MOST_CONNECTIONS = 64;
-    /** So that one stranger does not take them all. */
-    private static final int MOST_OF_ONE_ADDRESS = 8;
+    private static final int MOST_UNPROVEN = 64;
+    /** Of people who gave the right password. Each request has a Kafka client, and each login asks the other voters. */
+    private static final int MOST_AT_WORK = 32;
+    private static final String BUSY = "it works on " + MOST_AT_WORK + " requests already";
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
     private static final Duration BETWEEN_CATCH_UPS = Duration.ofSeconds(5);
     /** A login waits twice for the other voters, and its client for 20 s. */
@@ -60,12 +62,16 @@ public final class RequestServer implements AutoCloseable {
     private final RequestWriter writer;
     private final CodeGate codes;
     private final Supplier<Optional<String>> whyNoWrites;
-    private final List<InetAddress> open = new CopyOnWriteArrayList<>();
+    private final ConnectionPlaces unproven = new ConnectionPlaces(MOST_UNPROVEN);
+    private final Semaphore atWork = new Semaphore(MOST_AT_WORK);
+    private final LoginAlerts alerts;
     private final Thread thread = Thread.ofPlatform().daemon().name("requests").unstarted(this::run);
     private final Thread factors = Thread.ofPlatform().daemon().name("factors").unstarted(this::keepFactors);
 
     /** @param whyNoWrites empty once the schemas in force are known; codes are checked before that too */
-    public RequestServer(NodeConfig config, NodeSecrets secrets, Codecs codecs, Supplier<Optional<String>> whyNoWrites) {
+    public RequestServer(NodeConfig config, NodeFolder folder, Codecs codecs, Supplier<Optional<String>> whyNoWrites) {
+        NodeSecrets secrets = folder.secrets();
+        this.alerts = new LoginAlerts(config.cluster().name(), config.node(), folder);
         ClientSettings clients = new ClientSettings(config.cluster().brokers(), config.node(), secrets.of(ServiceName.BROKER));
         this.address = new InetSocketAddress(config.address(), Ports.REQUESTS);
         this.tls = new PeerTls(clients.credentials());
@@ -77,7 +83,7 @@ public final class RequestServer implements AutoCloseable {
         // A machine's address may change while this node runs, and the node's hosts file follows it.
         FactorPeers peers = new FactorPeers(tls, cluster.reach() instanceof Addresses ? cluster::hostOf : cluster::addressOf, PEER_WITHIN);
         List<String> others = cluster.voters().stream().filter(voter -> !voter.equals(config.node())).toList();
-        this.codes = new CodeGate(config.node(), others, peers::exchange, new FactorFile(secrets.factors()), InstantSource.system());
+        this.codes = new CodeGate(config.node(), others, peers::exchange, new FactorFile(secrets.factors()), InstantSource.system(), alerts::raise);
     }
 
     public void start() {
@@ -113,25 +119,18 @@ public final class RequestServer implements AutoCloseable {
         }
     }
 
-    private void take(Socket carrier) throws IOException {
-        InetAddress from = carrier.getInetAddress();
-        if (open.size() >= MOST_CONNECTIONS || Collections.frequency(open, from) >= MOST_OF_ONE_ADDRESS) {
-            carrier.close();
-            return;
-        }
-        open.add(from);
+    private void take(Socket carrier) {
+        ConnectionPlaces.Place place = unproven.take(carrier);
         Thread.ofPlatform().daemon().name("request").start(() -> {
-            try (carrier) {
-                serve(carrier);
+            try (carrier; place) {
+                serve(carrier, place);
             } catch (IOException noRequest) {
                 LOG.debug("no request came from {}", carrier.getRemoteSocketAddress());
-            } finally {
-                open.remove(from);
             }
         });
     }
 
-    private void serve(Socket carrier) throws IOException {
+    private void serve(Socket carrier, ConnectionPlaces.Place place) throws IOException {
         SSLSocket socket = tls.accept(carrier, Submission.ASK_WITHIN);
         Inquiry inquiry;
         try (SocketDeadline _ = new SocketDeadline(carrier, Submission.ASK_WITHIN)) {
@@ -140,23 +139,29 @@ public final class RequestServer implements AutoCloseable {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         switch (inquiry) {
             case Submission asked -> {
-                Outcome outcome = submit(socket, asked);
+                Outcome outcome = submit(socket, asked, place);
                 if (outcome instanceof Outcome.Refused(String reason)) {
                     LOG.info("a request from {} was refused: {}", carrier.getRemoteSocketAddress(), reason);
                 }
                 outcome.write(out);
             }
-            case Inquiry.CodeLogin login -> logIn(login, carrier.getRemoteSocketAddress()).write(out);
+            case Inquiry.CodeLogin login -> logIn(login, carrier.getInetAddress(), place).write(out);
             case Inquiry.FactorExchange exchange -> {
                 if (PeerTls.isPeer(socket, ServiceName.BROKER.toString()) || PeerTls.isPeer(socket, ServiceName.ADMINISTRATOR.toString())) {
+                    place.proven();
                     codes.exchange(exchange.factors()).write(out);
                 }
             }
         }
     }
 
-    private Admission logIn(Inquiry.CodeLogin login, SocketAddress from) {
-        Admission answer = codes.logIn(tls.list(), login);
+    private Admission logIn(Inquiry.CodeLogin login, InetAddress from, ConnectionPlaces.Place place) {
+        AccessList list = tls.list();
+        if (proven(list, login.user(), login.password(), from).isEmpty()) {
+            return new Admission.WrongPassword();
+        }
+        place.proven();
+        Admission answer = limited(() -> codes.logIn(list, login), new Admission.Unknown(BUSY));
         if (answer instanceof Admission.Granted granted) {
             LOG.info("{} logged in with a code from {}; recovery codes left: {}", login.user(), from, granted.recoveryCodesLeft());
         } else if (answer instanceof Admission.Refused(String reason)) {
@@ -165,27 +170,53 @@ public final class RequestServer implements AutoCloseable {
         return answer;
     }
 
-    private Outcome submit(SSLSocket socket, Submission asked) {
+    /** An unknown name is not logged, because it may be a password that was typed in the wrong place. */
+    private Optional<Person> proven(AccessList list, String name, String password, InetAddress from) {
+        Optional<Person> person = Optional.ofNullable(list.people().get(name));
+        if (person.filter(known -> known.hasPassword(password)).isPresent()) {
+            return person;
+        }
+        LOG.warn("a wrong password for {} came from {}", person.isPresent() ? name : "an unknown name", from.getHostAddress());
+        person.ifPresent(_ -> alerts.wrongPassword(name));
+        return Optional.empty();
+    }
+
+    private <T> T limited(Supplier<T> work, T busy) {
+        if (!atWork.tryAcquire()) {
+            return busy;
+        }
+        try {
+            return work.get();
+        } finally {
+            atWork.release();
+        }
+    }
+
+    private Outcome submit(SSLSocket socket, Submission asked, ConnectionPlaces.Place place) {
         Optional<String> waiting = whyNoWrites.get();
         if (waiting.isPresent()) {
             return new Outcome.Unknown(waiting.get());
         }
         Optional<NodeCertificate> node = PeerTls.peerOf(socket).filter(peer -> peer.service().equals(ServiceName.RECOVERY.toString()));
         if (node.isPresent()) {
-            return writer.write(new Requester.Machine(node.get().node()), asked);
+            place.proven();
+            return limited(() -> writer.write(new Requester.Machine(node.get().node()), asked), new Outcome.Unknown(BUSY));
         }
         AccessList list = tls.list();
-        Person person = list.people().get(asked.user());
-        if (person == null || !person.hasPassword(asked.password())) {
+        Optional<Person> person = proven(list, asked.user(), asked.password(), socket.getInetAddress());
+        if (person.isEmpty()) {
             return new Outcome.Refused("the name or the password is wrong");
         }
+        place.proven();
+        Requester user = new Requester.User(asked.user(), person.get().role());
         return codes.refusal(list, asked.user(), asked.ticket())
-                .orElseGet(() -> writer.write(new Requester.User(asked.user(), person.role()), asked));
+                .orElseGet(() -> limited(() -> writer.write(user, asked), new Outcome.Unknown(BUSY)));
     }
 
     @Override
     public void close() {
         thread.interrupt();
         factors.interrupt();
+        alerts.close();
     }
 }

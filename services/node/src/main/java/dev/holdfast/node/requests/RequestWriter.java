@@ -20,10 +20,13 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks a request against what its author may ask for, and writes it anew. */
 final class RequestWriter {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RequestWriter.class);
     private static final List<Topic> TOPICS =
             List.of(TopicCatalogue.OPERATOR_COMMANDS, TopicCatalogue.GUEST_SPECS, TopicCatalogue.CLUSTER_SETTINGS);
     private static final Outcome NO_REQUEST = new Outcome.Refused("the node cannot read this as a command, specification or setting");
@@ -59,7 +62,12 @@ final class RequestWriter {
             return new Outcome.Refused(refusal.get());
         }
         try (Producer<byte[], byte[]> producer = producers.get()) {
-            return new Outcome.Written(producer.send(record).get().offset());
+            long offset = producer.send(record).get().offset();
+            if (body.isEmpty()) {
+                // A tombstone has no place for a name.
+                LOG.warn("{} has removed a guest with a tombstone, at {}@{}", requester, record.topic(), offset);
+            }
+            return new Outcome.Written(offset);
         } catch (ExecutionException | KafkaException failed) {
             return new Outcome.Unknown(String.valueOf(failed.getMessage()));
         } catch (InterruptedException ending) {

@@ -90,7 +90,7 @@ record Guests(
         OrderFiles kept = OrderFiles.of(facts, ServiceName.RECOVERY, incarnation, encoder(), decoder);
         Producer<byte[], byte[]> reports = clients.reports("reports");
         WitnessClock clock = WitnessClock.startingAt(present.clockOrigin(), SystemClock.INSTANCE);
-        ViewerPort viewers = new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS));
+        ViewerPort viewers = new ViewerPort(new InetSocketAddress(config.address(), Ports.VIEWERS), this::accessVersion);
         RecoveryService service = new RecoveryService(
                 node, guard, clients.reader("guest-commands"), decoder,
                 new TopicWriter<>(TopicCatalogue.GUEST_REPORTS, reports, encoder()), running, clock::now, CHECK_IN, viewers);
@@ -168,6 +168,15 @@ record Guests(
             alerts.end();
             service.close();
             reports.close(REPORTS_END_WITHIN);
+        }
+    }
+
+    /** A list that cannot be read ends the viewers, as a change does. */
+    private long accessVersion() {
+        try {
+            return config.cluster().secure() ? folder.secrets().accessList().version() : 0;
+        } catch (IOException unreadable) {
+            return -1;
         }
     }
 }

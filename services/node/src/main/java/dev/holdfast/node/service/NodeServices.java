@@ -24,7 +24,7 @@ import dev.holdfast.node.roles.RoleKeeper;
 import dev.holdfast.quorum.QuorumRoles;
 import dev.holdfast.quorum.QuorumService;
 import io.micronaut.context.ApplicationContext;
-import io.micronaut.runtime.server.EmbeddedServer;
+import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -120,13 +120,17 @@ public final class NodeServices implements NodeService {
                 .properties(Map.of(
                         "micronaut.server.host", config.address(),
                         "micronaut.server.port", Ports.http(services.names()),
+                        "micronaut.server.max-request-size", HttpLimits.MOST_BODY_BYTES,
+                        "micronaut.server.netty.request-decompression-enabled", false,
                         HEARTBEAT, beats,
                         QUORUM, decides,
                         "micronaut.application.name", "holdfast-" + config.node()))
                 .deduceEnvironment(false)
                 .banner(false)
                 .start();
-        context.getBean(EmbeddedServer.class).start();
+        NettyEmbeddedServer http = context.getBean(NettyEmbeddedServer.class);
+        http.register(new HttpLimits());
+        http.start();
         if (beats) {
             noteLiveAddress();
         }
@@ -140,7 +144,7 @@ public final class NodeServices implements NodeService {
         agent.ifPresent(beating -> looks = () -> QuorumObservation.at(
                 watch, beating.leaseMargin(), OwnLease.of(beating, watch).isInHiccup(), undecided));
         if (beats && config.isVoter() && config.cluster().secure()) {
-            requests = Optional.of(new RequestServer(config, folder.secrets(), context.getBean(Codecs.class),
+            requests = Optional.of(new RequestServer(config, folder, context.getBean(Codecs.class),
                     context.getBean(IdsFirst.class)::whyWaiting));
             // Before the log answers: codes are checked without a quorum too.
             requests.get().start();

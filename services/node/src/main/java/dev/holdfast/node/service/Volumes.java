@@ -109,7 +109,7 @@ public final class Volumes implements Follower.Service {
                 routes.connectLimit(), routes.stallLimit(), bandwidth, this::incarnation);
         TopicWriter<ReplicaReport> writer = new TopicWriter<>(
                 TopicCatalogue.REPLICA_REPORTS, reports, encoders.byService().apply("replication"));
-        Admission admission = new Admission(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L));
+        Admission admission = Admission.byLog(routes.tls(), () -> log.cluster().map(ClusterView::epochs).orElse(0L), log::guest);
         ReplicationService service = new ReplicationService(
                 owner, routes.listen(), admission, routes.stallLimit(), guard, storage.driver(), floors, sender,
                 new Peers(() -> log.nodes().values(), () -> log.guests().values(), this::routeTo,

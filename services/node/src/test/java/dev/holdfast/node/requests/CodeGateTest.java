@@ -2,6 +2,7 @@ package dev.holdfast.node.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.alerts.LoginAlerts;
 import dev.holdfast.cluster.factor.FactorFile;
 import dev.holdfast.cluster.factor.FactorKey;
 import dev.holdfast.cluster.factor.FactorUse;
@@ -46,6 +47,7 @@ class CodeGateTest {
     @TempDir
     Path folder;
 
+    private final List<LoginAlerts.Sign> signs = new ArrayList<>();
     private final Map<String, CodeGate> running = new HashMap<>();
     private final Map<String, Instant> clocks = new HashMap<>();
     /** Runs once, just before a voter tells the others of a code. */
@@ -123,6 +125,7 @@ class CodeGateTest {
 
         assertThat(refusal("a", recovery)).contains("used already");
         ticket("a", CODE);
+        assertThat(signs).containsExactly(LoginAlerts.Sign.FACTOR_LOCKED, LoginAlerts.Sign.RECOVERY_CODE);
     }
 
     @Test
@@ -222,7 +225,8 @@ class CodeGateTest {
                         others,
                         this::exchange,
                         new FactorFile(folder.resolve(voter)),
-                        () -> clocks.getOrDefault(voter, NOW)));
+                        () -> clocks.getOrDefault(voter, NOW),
+                        (sign, _) -> signs.add(sign)));
         return running.get(voter);
     }
 

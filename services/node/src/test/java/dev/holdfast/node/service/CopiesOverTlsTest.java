@@ -69,7 +69,7 @@ class CopiesOverTlsTest {
     void listen(@TempDir Path root) throws IOException {
         secrets = TestSecrets.create(root);
         b = secrets.machine("b");
-        Admission admission = new Admission(Optional.of(new PeerTls(b.of(ServiceName.REPLICATION))), () -> ISSUED);
+        Admission admission = new Admission(Optional.of(new PeerTls(b.of(ServiceName.REPLICATION))), () -> ISSUED, _ -> true);
         server = ReplicaServer.start(
                 new ReplicaServer.Config(new InetSocketAddress("127.0.0.1", 0), "b", FIRST, Duration.ofHours(1), admission), null,
                 ReplicaFloors.open(root.resolve("floors")), new InFlightReceives(), event -> refusals.add(event.toString()));
@@ -105,7 +105,7 @@ class CopiesOverTlsTest {
                 throw new IOException(tunnel.connection() instanceof IncomingMirror ? ADMITTED : "it was not handed over");
             }
         };
-        Admission admission = new Admission(Optional.of(new PeerTls(own)), () -> ISSUED);
+        Admission admission = new Admission(Optional.of(new PeerTls(own)), () -> ISSUED, _ -> true);
         try (ReplicaServer handing = ReplicaServer.start(
                 new ReplicaServer.Config(new InetSocketAddress("127.0.0.1", 0), "b", FIRST, PATIENCE, admission), null,
                 ReplicaFloors.open(run.resolve("floors")), new InFlightReceives(), taker, _ -> { })) {

@@ -2,6 +2,8 @@ package dev.holdfast.recovery.action;
 
 import dev.holdfast.cluster.security.PinnedTls;
 import dev.holdfast.host.network.Duplex;
+import dev.holdfast.messaging.security.ConnectionPlaces;
+import dev.holdfast.messaging.security.SocketDeadline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,6 +16,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +27,10 @@ public final class ViewerPort implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewerPort.class);
     private static final Duration CONNECTS_WITHIN = Duration.ofSeconds(30);
-    private static final int HANDSHAKE_MILLIS = 10_000;
+    private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
+    /** As long as a login lasts. */
+    private static final Duration LONGEST_VIEW = Duration.ofHours(8);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
     private static final int MOST_VIEWERS = 64;
 
     /** What a viewer gets. */
@@ -32,12 +39,23 @@ public final class ViewerPort implements AutoCloseable {
     }
 
     private final InetSocketAddress address;
-    private final Map<String, Content> expected = new ConcurrentHashMap<>();
+    private final LongSupplier accessVersion;
+    private final ConnectionPlaces unproven = new ConnectionPlaces(MOST_VIEWERS);
+    private final Map<String, Expected> expected = new ConcurrentHashMap<>();
     private final Set<Socket> connected = ConcurrentHashMap.newKeySet();
     private KeyPair key;
     private ServerSocket listener;
 
+    /** @param accessVersion of the list under which the viewer was allowed */
+    private record Expected(Content content, long accessVersion) {}
+
     public ViewerPort(InetSocketAddress address) {
+        this(address, () -> 0);
+    }
+
+    /** @param accessVersion of the access list. Each change of it ends all viewers, because a node does not know whose they are */
+    public ViewerPort(InetSocketAddress address, LongSupplier accessVersion) {
+        this.accessVersion = accessVersion;
         this.address = address;
     }
 
@@ -53,7 +71,7 @@ public final class ViewerPort implements AutoCloseable {
             listener = opened;
             Thread.ofVirtual().name("viewers").start(() -> accept(opened, tls));
         }
-        expected.put(viewer, content);
+        expected.put(viewer, new Expected(content, accessVersion.getAsLong()));
         CompletableFuture.delayedExecutor(CONNECTS_WITHIN.toSeconds(), TimeUnit.SECONDS)
                 .execute(() -> forget(viewer));
         return "open at %s port %d, key %s"
@@ -73,32 +91,48 @@ public final class ViewerPort implements AutoCloseable {
         try {
             while (true) {
                 Socket plain = opened.accept();
-                if (connected.size() < MOST_VIEWERS && connected.add(plain)) {
-                    Thread.ofVirtual().name("viewer").start(() -> serve(plain, tls));
-                } else {
-                    end(plain);
-                }
+                ConnectionPlaces.Place place = unproven.take(plain);
+                Thread.ofVirtual().name("viewer").start(() -> serve(plain, place, tls));
             }
         } catch (IOException closed) {
             // Nobody is expected any more.
         }
     }
 
-    private void serve(Socket plain, PinnedTls tls) {
-        try (plain) {
+    private void serve(Socket plain, ConnectionPlaces.Place place, PinnedTls tls) {
+        try (plain; place) {
             Duplex.keepAlive(plain);
-            plain.setSoTimeout(HANDSHAKE_MILLIS);
-            SSLSocket secured = tls.handshake(plain, false);
-            plain.setSoTimeout(0);
-            Content content = expected.remove(
+            SSLSocket secured;
+            try (SocketDeadline _ = new SocketDeadline(plain, HANDSHAKE_WITHIN)) {
+                secured = tls.handshake(plain, false);
+            }
+            place.proven();
+            connected.add(plain);
+            Expected viewer = expected.remove(
                     PinnedTls.pin(secured.getSession().getPeerCertificates()[0].getPublicKey()));
-            if (content != null) {
-                content.serve(new Duplex(secured.getInputStream(), secured.getOutputStream(), plain));
+            if (viewer != null && isAllowed(viewer)) {
+                Thread.ofVirtual().name("viewer-rights").start(() -> endWithRights(plain, viewer));
+                viewer.content().serve(new Duplex(secured.getInputStream(), secured.getOutputStream(), plain));
             }
         } catch (IOException ended) {
             LOG.debug("a viewer's connection has ended: {}", ended.getMessage());
         } finally {
             connected.remove(plain);
+        }
+    }
+
+    private boolean isAllowed(Expected viewer) {
+        return accessVersion.getAsLong() == viewer.accessVersion();
+    }
+
+    private void endWithRights(Socket plain, Expected viewer) {
+        long endNanos = System.nanoTime() + LONGEST_VIEW.toNanos();
+        try {
+            while (!plain.isClosed() && isAllowed(viewer) && System.nanoTime() - endNanos < 0) {
+                LockSupport.parkNanos(BETWEEN_CHECKS.toNanos());
+            }
+        } finally {
+            end(plain);
         }
     }
 

@@ -88,7 +88,7 @@ public final class PresentProbe implements Supplier<PresentProbe.Asking> {
 
     private Probe probe(GuestSpec guest) {
         try {
-            return Probe.of(guest, values, sockets);
+            return Probe.of(guest, values, sockets).inNode();
         } catch (InvalidGuestSpec incomplete) {
             return Probe.unusable(guest, incomplete);
         }

@@ -13,6 +13,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,5 +61,40 @@ class ViewerPortTest {
         assertThat(new GuestActions(node, null).claim(7)).isTrue();
         assertThat(new GuestActions(node, null).claim(7)).isFalse();
         assertThat(new GuestActions(node, null).claim(8)).isTrue();
+    }
+
+    @Test
+    void aChangeOfTheAccessListEndsAViewer() throws IOException {
+        KeyPair named = PinnedTls.newKey();
+        AtomicLong version = new AtomicLong();
+        try (ViewerPort port = new ViewerPort(new InetSocketAddress(HERE, 0), version::get)) {
+            String[] place = port.expect(PinnedTls.pin(named.getPublic()), viewer -> {
+                        version.incrementAndGet();
+                        viewer.in().read();
+                    })
+                    .split("[ ,]+");
+
+            assertThatThrownBy(() -> read(Integer.parseInt(place[4]), named, place[6])).isInstanceOf(IOException.class);
+            assertThat(version).hasValue(1);
+        }
+    }
+
+    @Test
+    void idleStrangersDoNotKeepAViewerOut() throws IOException {
+        KeyPair named = PinnedTls.newKey();
+        List<Socket> idle = new ArrayList<>();
+        try (ViewerPort port = new ViewerPort(new InetSocketAddress(HERE, 0))) {
+            String[] place = port.expect(PinnedTls.pin(named.getPublic()), viewer -> viewer.out().write(42)).split("[ ,]+");
+            while (idle.size() < 100) {
+                idle.add(new Socket(HERE, Integer.parseInt(place[4])));
+            }
+
+            assertThat(read(Integer.parseInt(place[4]), named, place[6])).isEqualTo(42);
+            assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : idle) {
+                socket.close();
+            }
+        }
     }
 }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** One connection on the target's side. */
@@ -56,26 +57,22 @@ final class Receiver {
         this.connection = connection;
     }
 
-    /** @param room whether this node takes one more connection */
-    void run(boolean room) {
+    /** @param room takes a place for a sender that is believed; false if there is none */
+    void run(BooleanSupplier room) {
         try (StallWatch watch = new StallWatch(connection, config.stallLimit())) {
             out = new DataOutputStream(new BufferedOutputStream(connection.output()));
             DataInputStream in = new DataInputStream(new BufferedInputStream(connection.input(), Chunks.BUFFER));
-            if (!room) {
-                refuse(watch, Refusal.Reason.BUSY, "too many connections");
-                return;
-            }
             if (config.admission().isStranger(connection)) {
                 refuse(watch, Refusal.Reason.GARBAGE, "replicas are accepted only over TLS, from a node's replication service");
                 return;
             }
-            greet(in, watch);
+            greet(in, watch, room);
         } catch (IOException e) {
             // The other side is gone; what there was to say of it was an event.
         }
     }
 
-    private void greet(DataInputStream in, StallWatch watch) throws IOException {
+    private void greet(DataInputStream in, StallWatch watch, BooleanSupplier room) throws IOException {
         Opening opening;
         try {
             opening = Wire.readOpening(in);
@@ -100,6 +97,10 @@ final class Receiver {
         if (objection.isPresent()) {
             // A reason that every release knows.
             refuse(watch, Refusal.Reason.GARBAGE, objection.get());
+            return;
+        }
+        if (!room.getAsBoolean()) {
+            refuse(watch, Refusal.Reason.BUSY, "too many connections");
             return;
         }
         if (opening instanceof Tunnel.Request request) {
@@ -162,7 +163,7 @@ final class Receiver {
             share.rest();
         });
         try {
-            outcome = driver.receive(hello.volume(), chunks);
+            outcome = driver.receive(hello.volume(), chunks, hello.epoch());
         } catch (RuntimeException unexpected) {
             // The owner shows it to people: a connection that ends without a word sends them to look at the network.
             outcome = new ReceiveOutcome.Failed(ReceiveOutcome.Reason.IO, Failure.describe(unexpected));

@@ -1,6 +1,7 @@
 package dev.holdfast.replication.transfer;
 
 import dev.holdfast.core.node.Incarnation;
+import dev.holdfast.messaging.security.ConnectionPlaces;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.replication.transport.PipeRoute;
 import dev.holdfast.replication.transport.TcpConnection;
@@ -24,6 +25,9 @@ import java.util.function.Function;
 public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
 
     private static final int MAX_CONNECTIONS = 64;
+    private static final int MOST_UNPROVEN = 96;
+    /** The mirror process shakes hands with those, so they cannot be cut from here. The node itself takes any more. */
+    private static final int MOST_HANDED_OVER = 40;
     private static final Duration OUT_OF_FILES_PAUSE = Duration.ofMillis(200);
 
     /**
@@ -54,6 +58,8 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
     private final Consumer<ReceiveEvent> events;
     private final ServerSocket listening;
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private final ConnectionPlaces unproven = new ConnectionPlaces(MOST_UNPROVEN);
+    private final Semaphore handOvers = new Semaphore(MOST_HANDED_OVER);
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
     private ReplicaServer(Config config, Function<Connection, Receiver> receivers, Tunnel.Taker tunnels, Consumer<ReceiveEvent> events)
@@ -130,26 +136,64 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
 
     private void serve(Connection connection) {
         connections.add(connection);
-        boolean room = free.tryAcquire();
+        Visit visit = new Visit(unproven.take(connection.name().replaceFirst(":\\d+$", ""), connection::close));
         // Not a virtual one: it writes to a command or a disk, and would need another thread for each write.
         Thread.ofPlatform().daemon().name("receive").start(() -> {
-            try (connection; Connection accepted = open(connection, room)) {
-                receivers.apply(accepted).run(room);
+            try (connection; Connection accepted = visit.open(connection)) {
+                receivers.apply(accepted).run(visit::admit);
             } catch (IOException noHandshake) {
                 events.accept(new ReceiveEvent.Refused(
                         connection.name(), new Refusal(Refusal.Reason.GARBAGE, "TLS: " + noHandshake.getMessage())));
             } finally {
                 connections.remove(connection);
-                if (room) {
-                    free.release();
-                }
+                visit.end();
             }
         });
     }
 
-    private Connection open(Connection arrived, boolean room) throws IOException {
-        Optional<Connection> handed = room && arrived instanceof TcpConnection tcp ? tunnels.handOver(tcp) : Optional.empty();
-        return handed.isPresent() ? handed.get() : config.admission().accept(arrived);
+    /** The places that one connection holds. It counts as a transfer only after its hello was believed. */
+    private final class Visit {
+        private final ConnectionPlaces.Place place;
+        private boolean isHandedOver;
+        private boolean isAdmitted;
+
+        Visit(ConnectionPlaces.Place place) {
+            this.place = place;
+        }
+
+        Connection open(Connection arrived) throws IOException {
+            if (arrived instanceof TcpConnection tcp && handOvers.tryAcquire()) {
+                isHandedOver = true;
+                Optional<Connection> handed = tunnels.handOver(tcp);
+                if (handed.isPresent()) {
+                    return handed.get();
+                }
+                endHandOver();
+            }
+            return config.admission().accept(arrived);
+        }
+
+        boolean admit() {
+            place.proven();
+            endHandOver();
+            isAdmitted = free.tryAcquire();
+            return isAdmitted;
+        }
+
+        private void endHandOver() {
+            if (isHandedOver) {
+                isHandedOver = false;
+                handOvers.release();
+            }
+        }
+
+        void end() {
+            place.close();
+            endHandOver();
+            if (isAdmitted) {
+                free.release();
+            }
+        }
     }
 
     /** Stops listening and cuts every connection. Receives end on their own soon after. */

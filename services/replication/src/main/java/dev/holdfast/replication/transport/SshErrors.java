@@ -13,6 +13,7 @@ import java.util.Optional;
 /** What a client process says on its standard error, read to its end so that it never waits for us. */
 final class SshErrors {
 
+    private static final int MOST_READ = 4096;
     /** The last ones: a banner of any length comes before the reason. */
     private static final int MAX_LINES = 6;
     private static final int MAX_LENGTH = 300;
@@ -72,9 +73,17 @@ final class SshErrors {
 
     private void collect(InputStream stream) {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                keep(line.strip());
+            // The other host decides what comes here, so a line is cut.
+            StringBuilder line = new StringBuilder();
+            for (int next = in.read(); next >= 0; next = in.read()) {
+                if (next == '\n' || next == '\r') {
+                    keep(line.toString().strip());
+                    line.setLength(0);
+                } else if (line.length() < MOST_READ) {
+                    line.append((char) next);
+                }
             }
+            keep(line.toString().strip());
         } catch (IOException e) {
             // It was killed.
         }

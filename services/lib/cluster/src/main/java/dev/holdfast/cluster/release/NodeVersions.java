@@ -7,7 +7,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +85,7 @@ public final class NodeVersions {
     private HttpResponse<String> get(String node, String path) {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create("http://" + node + path)).build();
-        return client.sendAsync(request, BodyHandlers.ofString())
+        return client.sendAsync(request, PlainHttp.shortText())
                 .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -19,8 +19,8 @@ public sealed interface Inquiry permits Submission, Inquiry.CodeLogin, Inquiry.F
     static Inquiry read(DataInputStream in) throws IOException {
         return switch (in.readInt()) {
             case SUBMISSION -> Submission.read(in, "");
-            case SUBMISSION_WITH_TICKET -> Submission.read(in, in.readUTF());
-            case CODE_LOGIN -> new CodeLogin(in.readUTF(), in.readUTF(), in.readUTF());
+            case SUBMISSION_WITH_TICKET -> Submission.read(in, Submission.text(in));
+            case CODE_LOGIN -> new CodeLogin(Submission.text(in), Submission.text(in), Submission.text(in));
             case FACTOR_EXCHANGE -> new FactorExchange(HeldFactor.parse(in.readUTF()));
             default -> throw new IOException("the request is not in this release's format");
         };

@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.wire;
 
 import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import javax.net.ssl.KeyManager;
@@ -10,7 +11,15 @@ import javax.net.ssl.TrustManager;
 /** Clients for the routes of nodes, which answer without TLS. */
 public final class PlainHttp {
 
+    /** Anybody on a node's host can answer in its place while its process is down. */
+    private static final int MOST_BYTES = 1 << 20;
+
     private PlainHttp() {}
+
+    /** For the short answers that nodes ask each other for. A longer one fails. */
+    public static HttpResponse.BodyHandler<String> shortText() {
+        return HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MOST_BYTES);
+    }
 
     /** It starts faster than a default client, which reads every certificate of the Java runtime's trust store. */
     public static HttpClient client(Duration connectTimeout) {

@@ -21,10 +21,20 @@ public record Submission(String user, String password, String ticket, String top
     /** How long a client may take to send it. */
     public static final Duration ASK_WITHIN = Duration.ofSeconds(10);
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MOST_BYTES = 128 << 10;
+    private static final int LONGEST_TEXT = 4096;
 
     static Submission read(DataInputStream in, String ticket) throws IOException {
-        return new Submission(in.readUTF(), in.readUTF(), ticket, in.readUTF(), in.readUTF(), value(in));
+        return new Submission(text(in), text(in), ticket, text(in), text(in), value(in));
+    }
+
+    /** Anybody may send these, on many connections at once. */
+    static String text(DataInputStream in) throws IOException {
+        String text = in.readUTF();
+        if (text.length() > LONGEST_TEXT) {
+            throw new IOException("a text of " + text.length() + " characters; the limit is " + LONGEST_TEXT);
+        }
+        return text;
     }
 
     private static byte[] value(DataInputStream in) throws IOException {

@@ -259,18 +259,28 @@ public final class FileCalls extends LinuxCalls {
     /** What is in a folder that was opened for reading, in no order. */
     public List<String> names(int folder, String path) throws IOException {
         List<String> names = new ArrayList<>();
+        names(folder, path, names::add);
+        return names;
+    }
+
+    /** Takes the names of a folder one by one. It must not use these calls meanwhile. */
+    public interface NameSink {
+        void accept(String name) throws IOException;
+    }
+
+    public void names(int folder, String path, NameSink names) throws IOException {
         MemorySegment entries = bytes();
         try {
             while (true) {
                 long end = checked((long) GETDENTS.invokeExact(state, folder, entries, entries.byteSize()), path);
                 if (end == 0) {
-                    return names;
+                    return;
                 }
                 // struct linux_dirent64: getdents(2).
                 for (long at = 0; at < end; at += Short.toUnsignedInt(entries.get(JAVA_SHORT, at + 16))) {
                     String name = textAt(entries, at + 19);
                     if (!name.equals(".") && !name.equals("..")) {
-                        names.add(name);
+                        names.accept(name);
                     }
                 }
             }

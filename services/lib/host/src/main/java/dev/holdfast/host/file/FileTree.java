@@ -37,6 +37,24 @@ public final class FileTree {
         }
     }
 
+    /** The sum of the sizes of its files. What cannot be read is left out. */
+    public static long bytes(Path root) throws IOException {
+        long[] bytes = {0};
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                bytes[0] += attributes.isRegularFile() ? attributes.size() : 0;
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException cause) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return bytes[0];
+    }
+
     /** Deletes it with everything in it, whatever its modes; nothing if it is not there. */
     public static void delete(Path root) throws IOException {
         try {

@@ -1,6 +1,8 @@
 package dev.holdfast.messaging.registry;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.schemas.PublishedSchema;
 import java.util.List;
@@ -10,16 +12,22 @@ import org.apache.avro.Schema;
 /** The schema whose version and id a client looks up. */
 record AskedSchema(Schema schema) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** The largest schema has a quarter of these tokens. */
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(100).maxTokenCount(50_000).build())
+            .build());
     private static final int LONGEST_REQUEST = 1 << 20;
 
-    /** Empty if the request holds no Avro schema. */
-    static Optional<AskedSchema> in(String request) {
+    /** Empty if the request holds no Avro schema. One at a time, because anybody may ask. */
+    static synchronized Optional<AskedSchema> in(String request) {
         if (request.length() > LONGEST_REQUEST) {
             return Optional.empty();
         }
         try {
             String text = JSON.readTree(request).path("schema").asText();
+            // Avro's own parser has no limits.
+            JSON.readTree(text);
             return Optional.of(new AskedSchema(new Schema.Parser().parse(text)));
         } catch (JacksonException | RuntimeException invalid) {
             return Optional.empty();

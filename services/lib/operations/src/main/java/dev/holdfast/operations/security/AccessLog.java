@@ -99,10 +99,19 @@ public final class AccessLog {
      * @return the nodes that do not have it yet
      */
     public List<String> change(String what, UnaryOperator<AccessList> edit) {
+        return change(what, edit, false);
+    }
+
+    /** A new version with the same content, for a change that the list does not hold. Each version ends open screens and serial lines. */
+    void renew(String what) {
+        change(what, list -> list, true);
+    }
+
+    private List<String> change(String what, UnaryOperator<AccessList> edit, boolean evenIfSame) {
         AccessList present = read();
         AccessList next = Attempt.to("change the access list", () -> {
             AccessList edited = edit.apply(present);
-            return edited.equals(present) ? present : write(edited, what);
+            return edited.equals(present) && !evenIfSame ? present : write(edited, what);
         });
         if (!Attempt.patiently(this::read).equals(next)) {
             throw Failure.failed("another command changed the access list at the same time. Run this command again");

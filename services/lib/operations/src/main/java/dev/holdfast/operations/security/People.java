@@ -64,6 +64,7 @@ public final class People {
     public void newPassword(String name) {
         if (ClusterSecrets.USERS.contains(name)) {
             setPassword(name, ClusterSecrets.newPassword());
+            endViewers(name, " has a new password");
         } else {
             admit(name, known(name).role(), name + " has a new password");
         }
@@ -102,6 +103,14 @@ public final class People {
             return Files.deleteIfExists(secrets.passwordOf(name));
         });
         log.change(name + " is removed", list -> list.withPerson(name, Optional.empty()));
+        endViewers(name, " is removed");
+    }
+
+    /** The list does not hold the shared users, and of those only the operator can have a screen open. */
+    private void endViewers(String name, String change) {
+        if (name.equals(ClusterSecrets.OPERATOR)) {
+            log.renew(name + change);
+        }
     }
 
     Person known(String name) {

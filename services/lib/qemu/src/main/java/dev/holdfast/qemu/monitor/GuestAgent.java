@@ -18,12 +18,17 @@ public final class GuestAgent {
     /** An agent that is there says that at once. */
     private static final Duration STATUS_WITHIN = Duration.ofSeconds(5);
 
+    static final int LONGEST_ANSWER = 256 << 10;
+    /** Each earlier question that was given up may have left two. */
+    static final int MOST_SKIPPED = 1000;
+    private static final int LONGEST_REASON = 200;
+
     private final Path socket;
 
     /** The agent has answered with an error. */
     public static final class Refused extends IOException {
         private Refused(String reason) {
-            super("guest agent: " + reason);
+            super("guest agent: " + reason.substring(0, Math.min(reason.length(), LONGEST_REASON)));
         }
     }
 
@@ -110,10 +115,12 @@ public final class GuestAgent {
             int number = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
             agent.write("{\"execute\":\"guest-sync\",\"arguments\":{\"id\":%d}}\n{\"execute\":\"%s\",\"arguments\":%s}"
                     .formatted(number, command, arguments));
-            while (!next(agent).line().contains(Integer.toString(number))) {
-                // Another's.
+            for (int skipped = 0; !next(agent).contains(Integer.toString(number)); skipped++) {
+                if (skipped == MOST_SKIPPED) {
+                    throw new IOException("the guest agent has sent " + MOST_SKIPPED + " lines that answer no question");
+                }
             }
-            QemuMessage answer = next(agent);
+            QemuMessage answer = QemuMessage.ofAgent(next(agent));
             if (answer.error().isPresent()) {
                 throw new Refused(answer.error().get());
             }
@@ -123,8 +130,8 @@ public final class GuestAgent {
         }
     }
 
-    private static QemuMessage next(LineSocket agent) throws IOException {
-        QemuMessage message = agent.read();
+    private static String next(LineSocket agent) throws IOException {
+        String message = agent.readLine(LONGEST_ANSWER);
         if (message == null) {
             throw new IOException("the machine has ended");
         }
@@ -138,9 +145,12 @@ public final class GuestAgent {
     /** On a thread of its own: interrupting that closes its socket. */
     private static void within(Duration limit, Questions questions) throws IOException {
         IOException[] failure = new IOException[1];
+        // Stays if the thread ends by anything unexpected, so that a freeze never counts as done by mistake.
+        failure[0] = new IOException("the guest agent's answer could not be handled; see the node's log");
         Thread asking = Thread.ofVirtual().name("guest-agent").start(() -> {
             try {
                 questions.ask();
+                failure[0] = null;
             } catch (IOException failed) {
                 failure[0] = failed;
             }

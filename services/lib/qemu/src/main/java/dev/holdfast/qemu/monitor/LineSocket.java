@@ -14,7 +14,7 @@ import java.nio.file.Path;
 /** A connection to a socket of QEMU's, on which every message is a line. */
 final class LineSocket implements AutoCloseable {
 
-    /** Far above QEMU's answers. What an agent sends is up to its machine. */
+    /** Far above QEMU's answers. */
     static final int LONGEST_LINE = 4 << 20;
 
     private final SocketChannel channel;
@@ -40,17 +40,23 @@ final class LineSocket implements AutoCloseable {
 
     /** Null once the other side is gone. */
     QemuMessage read() throws IOException {
+        String line = readLine(LONGEST_LINE);
+        return line == null ? null : new QemuMessage(line);
+    }
+
+    /** Null once the other side is gone. */
+    String readLine(int longest) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {
-                return line.isEmpty() ? null : new QemuMessage(line.toString());
+                return line.isEmpty() ? null : line.toString();
             }
-            if (line.length() == LONGEST_LINE) {
-                throw new IOException("a message has more than " + LONGEST_LINE + " characters");
+            if (line.length() == longest) {
+                throw new IOException("a message has more than " + longest + " characters");
             }
             line.append((char) next);
         }
-        return new QemuMessage(line.toString().stripTrailing());
+        return line.toString().stripTrailing();
     }
 
     @Override

@@ -1,9 +1,12 @@
 package dev.holdfast.qemu.monitor;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +17,10 @@ import java.util.stream.Stream;
 /** One line that QEMU or its agent wrote: a JSON object. A line that is no JSON has no values. */
 public final class QemuMessage {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** QEMU's longest answers, such as its list of processors, have a tenth of that. */
+    private static final ObjectMapper JSON = limitedTo(64, 200_000);
+    /** What an agent sends is up to its machine. That is enough for the addresses of 300 network interfaces. */
+    private static final ObjectMapper AGENT_JSON = limitedTo(16, 20_000);
 
     private final String line;
     private final JsonNode tree;
@@ -26,6 +32,22 @@ public final class QemuMessage {
     private QemuMessage(String line, JsonNode tree) {
         this.line = line;
         this.tree = tree;
+    }
+
+    /** @throws IOException if the line is no JSON, or too large a one */
+    static QemuMessage ofAgent(String line) throws IOException {
+        try {
+            return new QemuMessage(line, AGENT_JSON.readTree(line));
+        } catch (JsonProcessingException broken) {
+            throw new IOException("the guest agent's answer cannot be read: " + broken.getOriginalMessage(), broken);
+        }
+    }
+
+    private static ObjectMapper limitedTo(int depth, int tokens) {
+        return new ObjectMapper(JsonFactory.builder()
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(depth).maxTokenCount(tokens).build())
+                .build());
     }
 
     public String line() {

@@ -1,5 +1,6 @@
 package dev.holdfast.setup.pairing;
 
+import dev.holdfast.messaging.security.ConnectionPlaces;
 import dev.holdfast.messaging.security.SocketDeadline;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.Failure;
@@ -27,7 +28,7 @@ public final class Invitation implements AutoCloseable {
     private final JoinCode code = JoinCode.random();
     private final CodeTls tls = CodeTls.server(code);
     private final BlockingQueue<Channel> proven = new ArrayBlockingQueue<>(MOST_CONNECTIONS);
-    private final Semaphore handshakes = new Semaphore(MOST_CONNECTIONS);
+    private final ConnectionPlaces handshakes = new ConnectionPlaces(MOST_CONNECTIONS);
     private final Semaphore warnings = new Semaphore(MOST_WARNINGS);
     private final ServerSocket server;
     private final Consumer<String> warn;
@@ -78,11 +79,8 @@ public final class Invitation implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket socket = server.accept();
-                if (handshakes.tryAcquire()) {
-                    Thread.ofVirtual().name("handshake").start(() -> verify(socket));
-                } else {
-                    socket.close();
-                }
+                ConnectionPlaces.Place place = handshakes.take(socket);
+                Thread.ofVirtual().name("handshake").start(() -> verify(socket, place));
             } catch (IOException closedOrAborted) {
                 Waiting.pause(Duration.ofMillis(100));
             }
@@ -90,7 +88,7 @@ public final class Invitation implements AutoCloseable {
     }
 
     /** The deadline is for the whole handshake: a stranger who sends a byte now and then keeps no place. */
-    private void verify(Socket socket) {
+    private void verify(Socket socket, ConnectionPlaces.Place place) {
         try (SocketDeadline _ = new SocketDeadline(() -> Channel.close(socket), Channel.HANDSHAKE)) {
             offer(new Channel(tls.handshake(socket)));
         } catch (IOException stranger) {
@@ -99,7 +97,7 @@ public final class Invitation implements AutoCloseable {
                 warn.accept("Refused " + socket.getInetAddress().getHostAddress() + ": it did not give the correct code.");
             }
         } finally {
-            handshakes.release();
+            place.close();
         }
     }
 

@@ -6,12 +6,15 @@ import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.HardLink;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
+import dev.holdfast.storage.manifest.EntryCodec;
 import dev.holdfast.storage.manifest.Form;
+import dev.holdfast.storage.manifest.HashBudget;
+import dev.holdfast.storage.manifest.Manifest;
 import dev.holdfast.storage.manifest.Reference;
+import dev.holdfast.storage.spill.SpillList;
+import dev.holdfast.storage.spill.SpillMap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,21 +57,23 @@ public record Capture(
 
     /** Everything as entries of a manifest; hashes the changed blocks. What is unstable or cannot be read is left out. */
     public List<Entry> entries(Form form, Reference reference) throws IOException {
-        List<Entry> entries = new ArrayList<>(tree.others());
-        Map<String, RegularFile> linked = new HashMap<>();
-        Set<String> firsts = Set.copyOf(tree.links().values());
+        List<Entry> entries = new SpillList<>(EntryCodec.COMPLETE);
+        String leftOut = form == Form.COMPLETE ? tree.leftOut().summary() : null;
+        Entry top = tree.others().getFirst();
+        entries.add(leftOut == null ? top : Manifest.incomplete((Entry.Directory) top, leftOut));
+        tree.others().stream().skip(1).forEach(entries::add);
+        HashBudget budget = new HashBudget();
+        ByteBuffer buffer = ByteBuffer.allocate(Blocks.BLOCK);
         for (LiveFile file : tree.files().values()) {
             if (!unstable.contains(file.path()) && !tree.leftOut().contains(file.path())) {
-                RegularFile entry = new RegularFile(
-                        file.path(), file.attributes(), file.size(), hashes(file, form, reference));
+                RegularFile entry = new RegularFile(file.path(), file.attributes(), file.size(), hashes(file, form, reference, buffer));
+                budget.charge(entry);
                 entries.add(entry);
-                if (firsts.contains(file.path())) {
-                    linked.put(file.path(), entry);
-                }
             }
         }
+        Reference linked = new Reference(null, entries);
         tree.links().forEach((path, first) -> {
-            RegularFile file = linked.get(first);
+            RegularFile file = linked.file(first).orElse(null);
             if (file != null) {
                 entries.add(form == Form.COMPLETE
                         ? new HardLink(path, first)
@@ -78,13 +83,12 @@ public record Capture(
         return entries;
     }
 
-    private BlockHashes hashes(LiveFile file, Form form, Reference reference) throws IOException {
+    private BlockHashes hashes(LiveFile file, Form form, Reference reference, ByteBuffer buffer) throws IOException {
         Map<Integer, Change> changed = changes.getOrDefault(file.path(), Map.of());
         BlockHashes earlier = reference.file(file.path()).map(RegularFile::hashes).orElse(BlockHashes.NONE);
         int[] numbers = changed.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
         int count = Blocks.count(file.size());
         BlockHashes.Builder hashes = new BlockHashes.Builder(count);
-        ByteBuffer buffer = ByteBuffer.allocate(numbers.length == 0 && form == Form.COMPLETE ? 0 : Blocks.BLOCK);
         byte[] same = new byte[Blocks.HASH];
         int next = 0;
         for (int block = 0; block < count; block++) {
@@ -138,8 +142,12 @@ public record Capture(
 
     /** Quiet files that did not move while they were read: they still hold what was read, if they look the same. */
     public Map<String, LiveFile> stable(Map<String, LiveFile> quiet) {
-        Map<String, LiveFile> stable = new HashMap<>(quiet);
-        stable.keySet().removeIf(path -> unstable.contains(path) || tree.leftOut().contains(path));
+        SpillMap<LiveFile> stable = LiveFileCodec.newMap();
+        quiet.forEach((path, file) -> {
+            if (!unstable.contains(path) && !tree.leftOut().contains(path)) {
+                stable.add(path, file);
+            }
+        });
         return stable;
     }
 }

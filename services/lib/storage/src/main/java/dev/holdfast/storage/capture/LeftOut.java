@@ -2,8 +2,10 @@ package dev.holdfast.storage.capture;
 
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
 import dev.holdfast.host.file.Names;
+import dev.holdfast.storage.spill.Codec;
+import dev.holdfast.storage.spill.SpillMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 
 /** The files that a snapshot cannot hold, each with the reason. The others are copied all the same. */
 public final class LeftOut {
@@ -11,14 +13,20 @@ public final class LeftOut {
     private static final int NAMED = 3;
     private static final int LONGEST = 200;
 
-    private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
+    private final Map<String, String> paths = new SpillMap<>(Codec.TEXT);
+    /** Those that the summary names. */
+    private final TreeMap<String, String> reasons = new TreeMap<>();
 
-    public void add(String path, String reason) {
+    public synchronized void add(String path, String reason) {
+        paths.put(path, "");
         reasons.put(path, reason);
+        if (reasons.size() > NAMED) {
+            reasons.pollLastEntry();
+        }
     }
 
     boolean contains(String path) {
-        return reasons.containsKey(path);
+        return paths.containsKey(path);
     }
 
     private static String shortened(String path) {
@@ -26,7 +34,7 @@ public final class LeftOut {
     }
 
     /** One sentence that names the first few; null if nothing is left out. */
-    public String summary() {
+    public synchronized String summary() {
         if (reasons.isEmpty()) {
             return null;
         }
@@ -38,7 +46,7 @@ public final class LeftOut {
                         .append("' (")
                         .append(file.getValue())
                         .append("), "));
-        int more = reasons.size() - NAMED;
+        int more = paths.size() - NAMED;
         return more > 0 ? summary + "and " + more + " more" : summary.substring(0, summary.length() - 2);
     }
 }

@@ -2,7 +2,9 @@ package dev.holdfast.storage.capture;
 
 import dev.holdfast.host.file.FileCalls;
 import dev.holdfast.host.file.FileCalls.Status;
+import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Attributes;
+import dev.holdfast.storage.manifest.InvalidManifest;
 import dev.holdfast.storage.manifest.ManifestFormat;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,9 +57,15 @@ public record LiveFile(String path, Attributes attributes, long size, long ctime
      */
     static Map<String, String> extended(FileCalls calls, String path, boolean follow) throws IOException {
         Map<String, String> extended = null;
+        long bytes = 0;
         for (String name : calls.attributes(path, follow)) {
             String value = isKept(name) ? calls.attribute(path, name, follow) : null;
             if (value != null) {
+                bytes += Attributes.extendedBytes(name, value);
+                if (bytes > ManifestFormat.MAX_EXTENDED) {
+                    throw new InvalidManifest("the extended attributes of '" + Names.readable(path.substring(path.lastIndexOf('/') + 1))
+                            + "' have more than 1 MiB, which is the limit for a plain folder: keep its volumes on ZFS");
+                }
                 extended = extended == null ? new TreeMap<>() : extended;
                 extended.put(name, value);
             }

@@ -9,24 +9,29 @@ import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.Pipe;
 import dev.holdfast.storage.manifest.Entry.SymbolicLink;
+import dev.holdfast.storage.manifest.EntryCodec;
 import dev.holdfast.storage.manifest.EntryRules;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.InvalidManifest;
+import dev.holdfast.storage.manifest.ManifestFormat;
+import dev.holdfast.storage.spill.Codec;
+import dev.holdfast.storage.spill.SortedNames;
+import dev.holdfast.storage.spill.SpillList;
+import dev.holdfast.storage.spill.SpillMap;
 import dev.holdfast.storage.volume.PauseLimit;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The names in a live volume at one moment (or, of a running guest, within one).
@@ -69,8 +74,12 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
         if (paths.isEmpty()) {
             return this;
         }
-        Map<String, LiveFile> rest = new LinkedHashMap<>(files);
-        rest.keySet().removeAll(paths);
+        return without(paths::contains);
+    }
+
+    public LiveTree without(Predicate<String> isLeftOut) {
+        SpillMap<LiveFile> rest = LiveFileCodec.newMap();
+        files.values().stream().filter(file -> !isLeftOut.test(file.path())).forEach(file -> rest.add(file.path(), file));
         return new LiveTree(others, rest, links, leftOut);
     }
 
@@ -96,12 +105,14 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
         private final long mostData;
         private final Set<String> images;
         private long data;
-        private final LiveTree tree =
-                new LiveTree(new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>(), new LeftOut());
-        private final Map<Inode, String> linked = new HashMap<>();
-        private final Deque<String> folders = new ArrayDeque<>();
-
-        private record Inode(long device, long number) {}
+        private long names;
+        private long listBytes;
+        private final List<Entry> others = new SpillList<>(EntryCodec.COMPLETE);
+        private final SpillMap<LiveFile> files = LiveFileCodec.newMap();
+        private final SpillMap<String> links = new SpillMap<>(Codec.TEXT);
+        private final LiveTree tree = new LiveTree(others, files, links, new LeftOut());
+        /** The first name of each file that has several, by device and inode. */
+        private final Map<String, String> linked = new SpillMap<>(Codec.TEXT);
 
         Walk(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, FileCalls calls, long mostData, Set<String> images) {
             this.images = images;
@@ -117,84 +128,98 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
             String root = LiveInput.absolute(live);
             Status status = calls.status(FileCalls.ABSOLUTE, root);
             tree.others.add(new Directory("", LiveFile.attributes(status, LiveFile.extended(calls, root, false))));
-            folders.push("");
-            while (!folders.isEmpty()) {
-                String folder = folders.pop();
-                try {
-                    readFolder(folder);
-                } catch (AccessDeniedException denied) {
-                    tree.leftOut.add(folder, denied.getReason());
-                } catch (NoSuchFileException vanished) {
-                    // A running guest deletes folders; the pause has the last word.
+            // For each level, the places in others that hold folders which are still to be read.
+            Deque<PrimitiveIterator.OfInt> levels = new ArrayDeque<>(List.of(IntStream.of(0).iterator()));
+            while (!levels.isEmpty()) {
+                if (!levels.peek().hasNext()) {
+                    levels.pop();
+                } else if (others.get(levels.peek().nextInt()) instanceof Directory folder) {
+                    int first = others.size();
+                    readFolder(folder.path());
+                    levels.push(IntStream.range(first, others.size()).iterator());
                 }
             }
             return tree;
         }
 
         private void readFolder(String folder) throws IOException {
-            int named = LiveInput.named(calls, live, folder);
             try {
-                List<String> within = new ArrayList<>();
-                for (String name : sorted(named, folder)) {
-                    limit.check();
-                    String path = folder.isEmpty() ? name : folder + "/" + name;
-                    if (add(named, name, path)) {
-                        within.add(path);
+                int named = LiveInput.named(calls, live, folder);
+                try {
+                    for (String name : sorted(named, folder)) {
+                        limit.check();
+                        add(named, name, folder.isEmpty() ? name : folder + "/" + name);
                     }
+                } finally {
+                    FileCalls.close(named);
                 }
-                within.reversed().forEach(folders::push);
-            } finally {
-                FileCalls.close(named);
+            } catch (AccessDeniedException denied) {
+                tree.leftOut.add(folder, denied.getReason());
+            } catch (NoSuchFileException vanished) {
+                // A running guest deletes folders; the pause has the last word.
             }
         }
 
-        private List<String> sorted(int named, String folder) throws IOException {
+        private Iterable<String> sorted(int named, String folder) throws IOException {
             int open = calls.reopen(named, folder);
             try {
-                List<String> names = calls.names(open, folder);
-                Collections.sort(names);
-                return names;
+                SortedNames sorted = new SortedNames();
+                calls.names(open, folder, name -> {
+                    limit.check();
+                    if (++names >= ManifestFormat.MAX_ENTRIES) {
+                        throw new InvalidManifest("the volume holds more than a million names, which is the limit for a plain folder: "
+                                + "delete files, or keep its volumes on ZFS");
+                    }
+                    charge(folder.length() + name.length());
+                    sorted.add(name);
+                });
+                return sorted.sorted();
             } finally {
                 FileCalls.close(open);
             }
         }
 
-        /** @return whether it is a folder with more in it */
-        private boolean add(int folder, String name, String path) throws IOException {
+        private void charge(long bytes) throws InvalidManifest {
+            listBytes += bytes;
+            if (listBytes > ManifestFormat.MAX_BYTES) {
+                throw ManifestFormat.tooLarge();
+            }
+        }
+
+        private void add(int folder, String name, String path) throws IOException {
             Status status;
             try {
                 status = calls.status(folder, name);
             } catch (NoSuchFileException vanished) {
-                return false;
+                return;
             }
             Optional<String> unsuitable = EntryRules.whyUnsuitable(form, path);
             if (unsuitable.isPresent()) {
                 tree.leftOut.add(path, unsuitable.get());
-                return false;
+                return;
             }
             try {
-                return add(status, folder, name, path);
+                add(status, folder, name, path);
             } catch (NoSuchFileException vanished) {
-                return false;
+                // As above.
             } catch (AccessDeniedException denied) {
                 tree.leftOut.add(path, denied.getReason());
-                return false;
             }
         }
 
-        private boolean add(Status status, int folder, String name, String path) throws IOException {
+        private void add(Status status, int folder, String name, String path) throws IOException {
             if (status.isRegular()) {
                 addFile(status, folder, name, path);
             } else if (status.isDirectory()) {
-                tree.others.add(new Directory(path, attributes(status, folder, name)));
+                others.add(new Directory(path, attributes(status, folder, name)));
             } else if (status.isLink()) {
                 String target = calls.linkTarget(folder, name);
-                tree.others.add(new SymbolicLink(path, target, attributes(status, folder, name)));
+                charge(target.length());
+                others.add(new SymbolicLink(path, target, attributes(status, folder, name)));
             } else if (status.isPipe() && form == Form.COMPLETE) {
-                tree.others.add(new Pipe(path, attributes(status, folder, name)));
+                others.add(new Pipe(path, attributes(status, folder, name)));
             }
             // Sockets and devices hold nothing that a copy could bring back.
-            return status.isDirectory();
         }
 
         private void addFile(Status status, int folder, String name, String path) throws IOException {
@@ -202,10 +227,10 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
                 return;
             }
             String first = status.links() > 1
-                    ? linked.putIfAbsent(new Inode(status.device(), status.inode()), path)
+                    ? linked.putIfAbsent(status.device() + ":" + status.inode(), path)
                     : null;
             if (first != null) {
-                tree.links.put(path, first);
+                links.add(path, first);
                 return;
             }
             if (status.size() > LARGEST_FILE) {
@@ -218,13 +243,15 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
                         .formatted(ByteSizeText.of(mostData >> 20 << 20)) + "plain folder: keep its volumes on ZFS");
             }
             LiveFile before = known.get(path);
-            tree.files.put(path, before != null && before.isStill(status)
-                    ? before
-                    : LiveFile.describe(path, status, extended(folder, name)));
+            LiveFile file = before != null && before.isStill(status) ? before : LiveFile.describe(path, status, extended(folder, name));
+            charge(file.attributes().extendedBytes());
+            files.add(path, file);
         }
 
         private Attributes attributes(Status status, int folder, String name) throws IOException {
-            return LiveFile.attributes(status, extended(folder, name));
+            Attributes attributes = LiveFile.attributes(status, extended(folder, name));
+            charge(attributes.extendedBytes());
+            return attributes;
         }
 
         private Map<String, String> extended(int folder, String name) throws IOException {

@@ -4,6 +4,8 @@ import dev.holdfast.host.file.Names;
 import dev.holdfast.host.file.Workers;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Reference;
+import dev.holdfast.storage.spill.Codec;
+import dev.holdfast.storage.spill.SpillMap;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.PauseFailed;
 import dev.holdfast.storage.volume.PauseLimit;
@@ -18,7 +20,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,7 +108,7 @@ public final class PausedCapture {
     /** Clones what may have changed while the guest stands still, and compares the clones after. */
     public Capture cloneThenCompare(Pause pause, Duration maxPause, Scratch scratch) throws IOException {
         Files.createDirectory(clones);
-        Map<String, String> clonesByPath = new HashMap<>();
+        Map<String, String> clonesByPath = new SpillMap<>(Codec.TEXT);
         LiveTree tree = standStill.read(pause, maxPause, limit -> {
             LiveTree names = names(limit);
             for (LiveFile file : names.files().values()) {

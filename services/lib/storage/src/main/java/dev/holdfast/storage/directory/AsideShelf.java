@@ -6,6 +6,8 @@ import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
+import dev.holdfast.storage.manifest.InvalidManifest;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
 import dev.holdfast.storage.volume.PauseLimit;
@@ -70,10 +72,15 @@ final class AsideShelf {
         return layout.aside().resolve(name + ABOUT);
     }
 
-    private static long bytes(Path folder) throws IOException {
-        return LiveTree.read(folder, PauseLimit.none()).files().values().stream()
-                .mapToLong(LiveFile::size)
-                .sum();
+    /** The sizes of its files. Of a volume that is too large for a snapshot, a file counts once for each of its names. */
+    static long bytes(Path folder) throws IOException {
+        try {
+            return Spill.within(folder.getParent(), () -> LiveTree.read(folder, PauseLimit.none()).files().values().stream()
+                    .mapToLong(LiveFile::size)
+                    .sum());
+        } catch (InvalidManifest tooLarge) {
+            return FileTree.bytes(folder);
+        }
     }
 
     private static String encode(Aside aside) {

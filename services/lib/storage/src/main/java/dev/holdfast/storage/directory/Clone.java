@@ -22,7 +22,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -37,12 +36,13 @@ final class Clone implements AutoCloseable {
     private final Path target;
     private final FileCalls calls = new FileCalls();
     private final Restoration restoration = new Restoration(calls);
-    private final List<Path> written = new ArrayList<>();
+    private final PendingSync written;
 
     private Clone(Function<Entry.Image, Standby> standby, Stored stored, Path target) {
         this.standby = standby;
         this.stored = stored;
         this.target = target;
+        this.written = new PendingSync(target);
     }
 
     /**
@@ -63,7 +63,7 @@ final class Clone implements AutoCloseable {
         for (Entry entry : entries) {
             make(entry, Names.resolve(target, entry.path()));
         }
-        Durable.syncAll(written);
+        written.sync();
         // Children first: a directory's own mode may forbid, and its mtime would change with, what is done in it.
         for (Entry entry : entries.reversed()) {
             if (entry instanceof Directory directory) {

@@ -13,6 +13,7 @@ import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.Erasure;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
@@ -262,7 +263,7 @@ public final class DirectoryDriver implements VolumeDriver {
         volume.liveLock.lock();
         try {
             for (int attempt = 1; ; attempt++) {
-                SnapshotOutcome outcome = snapshot(volume, request);
+                SnapshotOutcome outcome = Spill.within(folder, () -> snapshot(volume, request));
                 boolean missed = outcome instanceof Dropped dropped && dropped.reason() == Reason.PAUSE_BROKEN;
                 if (!missed || request.disks() == null || attempt == MOST_ATTEMPTS) {
                     return outcome;
@@ -296,7 +297,7 @@ public final class DirectoryDriver implements VolumeDriver {
             SnapshotWork work = new SnapshotWork(volume, request, form, stored, disks, reflink, mostData, steps);
             SnapshotOutcome outcome = work.take();
             if (outcome instanceof Taken taken) {
-                volume.remember(taken.snapshot().id(), work.known());
+                volume.remember(taken.snapshot().id(), work::known);
             }
             return outcome;
         } finally {
@@ -324,7 +325,7 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public Optional<StoredSnapshot> find(String guest, String snapshot) {
-        return volume(guest).store.find(snapshot).map(stored -> stored.manifest().summary());
+        return volume(guest).store.findSummary(snapshot);
     }
 
     @Override
@@ -356,7 +357,8 @@ public final class DirectoryDriver implements VolumeDriver {
             base.ifPresent(volume::release);
             throw Failure.noSnapshot(snapshot);
         }
-        return new DirectoryIncrement(volume, stored.get(), storedBase);
+        Optional<Stored> from = storedBase;
+        return Spill.within(folder, () -> new DirectoryIncrement(volume, stored.get(), from));
     }
 
     @Override
@@ -365,14 +367,14 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
-    public ReceiveOutcome receive(String guest, InputStream stream) {
+    public ReceiveOutcome receive(String guest, InputStream stream, long greatestEpoch) {
         GuestVolume volume = volume(guest);
         if (!volume.receiveLock.tryLock()) {
             return new ReceiveOutcome.Failed(
                     ReceiveOutcome.Reason.BUSY, "another receive of guest '" + guest + "' is under way");
         }
         try {
-            return new ReceiveWork(volume, stream, steps).receive();
+            return new ReceiveWork(volume, stream, steps).receive(greatestEpoch);
         } finally {
             volume.receiveLock.unlock();
         }
@@ -451,7 +453,7 @@ public final class DirectoryDriver implements VolumeDriver {
     public boolean delete(String guest) throws IOException {
         return withLive(guest, _ -> {
             boolean found = Erasure.deleteFolder(volume(guest).layout.folder());
-            volumes.remove(guest);
+            volumes.remove(guest).forget();
             boolean staged = new Replacement(folder, Optional.empty(), guest).erase();
             return found || staged;
         });
@@ -465,7 +467,7 @@ public final class DirectoryDriver implements VolumeDriver {
         Lock lock = volume(guest).liveLock;
         lock.lock();
         try {
-            return work.run(live(guest));
+            return Spill.within(folder, () -> work.run(live(guest)));
         } finally {
             lock.unlock();
         }

@@ -2,14 +2,17 @@ package dev.holdfast.storage.directory;
 
 import dev.holdfast.storage.image.ImageDelta;
 import dev.holdfast.storage.manifest.Blocks;
-import dev.holdfast.storage.manifest.ManifestFormat;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,7 +24,9 @@ final class DirectoryIncrement implements Increment {
     private final GuestVolume volume;
     private final Stored stored;
     private final Optional<String> base;
-    private final byte[] manifest;
+    private final Path manifest;
+    private final long manifestBytes;
+    private final StoredSnapshot summary;
     private final MissingBlocks missing;
     private final List<ImageDelta> images;
     private final long imageBytes;
@@ -32,12 +37,14 @@ final class DirectoryIncrement implements Increment {
         this.volume = volume;
         this.stored = stored;
         this.base = base.map(found -> found.manifest().snapshot().id());
-        this.manifest = ManifestFormat.encode(stored.manifest());
-        this.missing = new MissingBlocks(base.map(Reference::of).orElse(Reference.NOTHING), stored.manifest());
-        this.images = ImageDelta.of(volume.images, base, stored.manifest());
+        this.manifest = stored.folder().resolve(Stored.MANIFEST);
         try {
+            this.manifestBytes = Files.size(manifest);
+            this.summary = stored.manifest().summary();
+            this.missing = new MissingBlocks(base.map(Reference::of).orElse(Reference.NOTHING), stored.manifest());
+            this.images = ImageDelta.of(volume.images, base, stored.manifest());
             this.imageBytes = ImageDelta.size(images).streamBytes();
-        } catch (IOException unreadable) {
+        } catch (IOException | UncheckedIOException unreadable) {
             close();
             throw unreadable;
         }
@@ -45,7 +52,7 @@ final class DirectoryIncrement implements Increment {
 
     @Override
     public StoredSnapshot snapshot() {
-        return stored.manifest().summary();
+        return summary;
     }
 
     @Override
@@ -55,14 +62,18 @@ final class DirectoryIncrement implements Increment {
 
     @Override
     public OptionalLong length() {
-        return OptionalLong.of(IncrementFormat.headBytes(base, manifest) + missing.bytes() + imageBytes);
+        return OptionalLong.of(IncrementFormat.headBytes(base, manifestBytes) + missing.bytes() + imageBytes);
     }
 
     @Override
     public void writeTo(OutputStream stream) throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(stream, Blocks.BLOCK);
-        IncrementFormat.writeHead(buffered, base, manifest);
-        IncrementFormat.writeBlocks(buffered, stored.tree(), missing);
+        try (InputStream bytes = Files.newInputStream(manifest)) {
+            IncrementFormat.writeHead(buffered, base, manifestBytes, bytes);
+            IncrementFormat.writeBlocks(buffered, stored.tree(), missing);
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
         for (ImageDelta image : images) {
             image.writeTo(buffered);
         }

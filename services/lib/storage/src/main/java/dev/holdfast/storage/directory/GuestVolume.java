@@ -4,12 +4,14 @@ import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.image.ImageStore;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 
 /** What the directory driver keeps in memory of one guest. Nothing here is needed after a restart. */
 final class GuestVolume {
@@ -41,6 +44,7 @@ final class GuestVolume {
 
     private VolumeScrub scrub;
     private Remembered remembered = new Remembered("", Map.of());
+    private Spill rememberedFiles;
 
     /** Live files as they were, quiet, when the snapshot was taken. */
     private record Remembered(String snapshot, Map<String, LiveFile> files) {}
@@ -70,7 +74,7 @@ final class GuestVolume {
     List<Entry.Image> imagesOf(String snapshot) throws IOException {
         return Files.notExists(layout.images())
                 ? List.of()
-                : Stored.open(store.place(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot))).manifest().images();
+                : Stored.open(store.place(snapshot).orElseThrow(() -> Failure.noSnapshot(snapshot))).images();
     }
 
     /** Under {@link #liveLock}. */
@@ -84,8 +88,21 @@ final class GuestVolume {
     }
 
     /** Under {@link #liveLock}. */
-    void remember(String snapshot, Map<String, LiveFile> files) {
-        remembered = new Remembered(snapshot, files);
+    void remember(String snapshot, Function<Spill, Map<String, LiveFile>> files) {
+        forget();
+        rememberedFiles = new Spill(layout.folder().getParent());
+        try {
+            remembered = new Remembered(snapshot, files.apply(rememberedFiles));
+        } catch (UncheckedIOException noRoom) {
+            // The snapshot is complete. The next one reads every file.
+            forget();
+        }
+    }
+
+    /** Under {@link #liveLock}. */
+    void forget() {
+        remembered = new Remembered("", Map.of());
+        Optional.ofNullable(rememberedFiles).ifPresent(Spill::close);
     }
 
     /** Finds a snapshot and keeps it from being deleted until {@link #release}. */

@@ -1,12 +1,15 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.storage.directory.MissingBlocks.Missing;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.InvalidManifest;
 import dev.holdfast.storage.manifest.Manifest;
 import dev.holdfast.storage.manifest.ManifestFormat;
+import dev.holdfast.storage.manifest.ManifestReader;
 import dev.holdfast.storage.manifest.PartTree;
+import dev.holdfast.storage.spill.PagedFile;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.volume.StreamFailed;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -32,28 +35,32 @@ public final class IncrementFormat {
     /** What comes before the blocks. */
     record Head(Optional<String> base, Manifest manifest) {}
 
-    static long headBytes(Optional<String> base, byte[] manifest) {
-        return Long.BYTES + Short.BYTES + base.orElse("").length() + Integer.BYTES + manifest.length;
+    static long headBytes(Optional<String> base, long manifest) {
+        return Long.BYTES + Short.BYTES + base.orElse("").length() + Integer.BYTES + manifest;
     }
 
     public static void writeHead(OutputStream stream, Optional<String> base, byte[] manifest) throws IOException {
+        writeHead(stream, base, manifest.length, new ByteArrayInputStream(manifest));
+    }
+
+    static void writeHead(OutputStream stream, Optional<String> base, long length, InputStream manifest) throws IOException {
         DataOutputStream out = new DataOutputStream(stream);
         byte[] id = base.orElse("").getBytes(StandardCharsets.US_ASCII);
         out.writeLong(MAGIC);
         out.writeShort(id.length);
         out.write(id);
-        out.writeInt(manifest.length);
-        out.write(manifest);
+        out.writeInt(Math.toIntExact(length));
+        manifest.transferTo(out);
         out.flush();
     }
 
     static void writeBlocks(OutputStream stream, PartTree tree, MissingBlocks missing) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(Blocks.BLOCK);
-        for (Missing block : missing.blocks()) {
+        missing.forEach((file, block) -> {
             buffer.clear();
-            tree.readBlock(block.file(), block.block(), buffer);
+            tree.readBlock(file, block, buffer);
             stream.write(buffer.array(), 0, buffer.position());
-        }
+        });
     }
 
     /**
@@ -62,6 +69,8 @@ public final class IncrementFormat {
      */
     static Head readHead(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(stream);
+        PagedFile manifest = new PagedFile(Spill.current());
+        String base;
         try {
             if (in.readLong() != MAGIC) {
                 throw new InvalidManifest("stream: it does not start with the header of an increment");
@@ -70,19 +79,22 @@ public final class IncrementFormat {
             if (idLength > MAX_ID) {
                 throw new InvalidManifest("stream: a base id of " + idLength + " bytes, the limit is " + MAX_ID);
             }
-            String base = new String(exactly(in, idLength), StandardCharsets.US_ASCII);
+            base = new String(exactly(in, idLength), StandardCharsets.US_ASCII);
             int length = in.readInt();
             if (length < 0 || length > ManifestFormat.MAX_BYTES) {
                 throw new InvalidManifest("stream: a manifest of " + length + " bytes, the limit is "
                         + ManifestFormat.MAX_BYTES);
             }
-            return new Head(
-                    base.isEmpty() ? Optional.empty() : Optional.of(base), ManifestFormat.decode(exactly(in, length)));
+            OutputStream copy = manifest.output();
+            for (int left = length; left > 0; left -= Blocks.BLOCK) {
+                copy.write(exactly(in, Math.min(left, Blocks.BLOCK)));
+            }
         } catch (InvalidManifest e) {
             throw e;
         } catch (IOException e) {
             throw new StreamFailed(e);
         }
+        return new Head(base.isEmpty() ? Optional.empty() : Optional.of(base), ManifestReader.received(manifest));
     }
 
     /** Appends exactly that many bytes at the buffer's position. */

@@ -14,11 +14,11 @@ import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Scratch;
 import dev.holdfast.storage.image.ImageReader;
 import dev.holdfast.storage.image.ImageStore;
+import dev.holdfast.storage.manifest.BlockHashes;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.HardLink;
-import dev.holdfast.storage.manifest.Entry.Pipe;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.manifest.Entry.SymbolicLink;
 import dev.holdfast.storage.manifest.Form;
@@ -34,13 +34,13 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says what a live volume that stands still holds beyond a snapshot. Reads all but the noted images. */
 final class LiveAgainstSnapshot {
@@ -55,13 +55,15 @@ final class LiveAgainstSnapshot {
     private final VolumeLayout layout;
     private final ImageStore images;
     private final Stored stored;
+    private final Reference reference;
     private final List<String> mirrored;
 
     /** @param mirrored files and folders that count as equal, if the snapshot has them: a mirror holds what was written to them */
     LiveAgainstSnapshot(VolumeLayout layout, ImageStore images, Stored stored, Set<String> mirrored) {
+        this.reference = Reference.of(stored);
         this.mirrored = mirrored.stream()
                 .map(path -> Names.of(path.getBytes(StandardCharsets.UTF_8)))
-                .filter(path -> stored.manifest().entries().stream().anyMatch(entry -> entry.path().equals(path)))
+                .filter(path -> reference.entry(path).isPresent())
                 .toList();
         this.images = images;
         this.layout = layout;
@@ -69,16 +71,15 @@ final class LiveAgainstSnapshot {
     }
 
     Divergence compare(LiveTree whole) throws IOException {
-        LiveTree live = whole.without(whole.files().keySet().stream().filter(this::isMirrored).collect(Collectors.toSet()));
+        LiveTree live = mirrored.isEmpty() ? whole : whole.without(this::isMirrored);
         long inImages = 0;
         for (Entry.Image image : stored.manifest().images()) {
             inImages += live.files().containsKey(image.path()) ? changedBytes(image, live.files().get(image.path())) : 0;
         }
         Set<String> apart = stored.manifest().images().stream().map(Entry::path).collect(Collectors.toCollection(HashSet::new));
-        Set<String> compared = stored.manifest().filesByPath().keySet();
         for (LiveFile file : live.files().values()) {
             // A disk that was added since may be too large for a capture.
-            if (file.size() >= ImageWork.LARGE && Entry.Image.isName(file.path()) && !compared.contains(file.path()) && apart.add(file.path())) {
+            if (file.size() >= ImageWork.LARGE && Entry.Image.isName(file.path()) && reference.file(file.path()).isEmpty() && apart.add(file.path())) {
                 inImages += changedBytes(Entry.Image.empty(file.path()), file);
             }
         }
@@ -88,7 +89,7 @@ final class LiveAgainstSnapshot {
                 && capture.unstable().isEmpty()
                 && live.leftOut().summary() == null
                 && hasFilesOf(live)
-                && othersOf(live.others()).equals(othersOf(stored.manifest().entries()));
+                && hasOthersOf(live);
         return new Divergence(
                 Optional.of(stored.manifest().snapshot().takenAt()), capture.changedBytes() + inImages, same);
     }
@@ -122,59 +123,52 @@ final class LiveAgainstSnapshot {
         try (Workers workers = Workers.computing();
                 Scratch scratch = new Scratch(file)) {
             return new Comparison(
-                            path -> LiveInput.open(layout.live(), path), Reference.of(stored), scratch, PauseLimit.none())
+                            path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
                     .capture(live, Known.unchanged(Map.of()), workers);
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
+    /** Whether the snapshot has exactly these names of files, with the same links among them. */
     private boolean hasFilesOf(LiveTree live) {
-        if (stored.manifest().form() == Form.COMPLETE) {
-            return filesOf(live).equals(filesOf(stored.manifest().entries().stream().filter(entry -> !isMirrored(entry.path())).toList()));
+        boolean isComplete = stored.manifest().form() == Form.COMPLETE;
+        long names = stored.manifest().entries().stream()
+                .filter(entry -> isFile(entry) || entry instanceof HardLink)
+                .filter(entry -> !isComplete || !isMirrored(entry.path()))
+                .count();
+        return names == live.files().size() + live.links().size()
+                && live.files().keySet().stream().allMatch(path -> reference.entry(path).filter(LiveAgainstSnapshot::isFile).isPresent())
+                && live.links().entrySet().stream().allMatch(link -> hasLink(link.getKey(), link.getValue(), isComplete));
+    }
+
+    private static boolean isFile(Entry entry) {
+        return entry instanceof RegularFile || entry instanceof Entry.Image;
+    }
+
+    private boolean hasLink(String path, String file, boolean isComplete) {
+        if (isComplete) {
+            return !isMirrored(path) && reference.entry(path).equals(Optional.of(new HardLink(path, file)));
         }
         // Each name is a file of its own there.
-        Map<String, RegularFile> files = stored.manifest().filesByPath();
-        return files.keySet().equals(filesOf(live).keySet())
-                && live.links().entrySet().stream().allMatch(link -> files.get(link.getKey())
-                        .hashes()
-                        .equals(files.get(link.getValue()).hashes()));
+        Optional<BlockHashes> hashes = reference.file(path).map(RegularFile::hashes);
+        return hashes.isPresent() && hashes.equals(reference.file(file).map(RegularFile::hashes));
     }
 
-    /** Each name of a file with that under which its content is compared. */
-    private static Map<String, String> filesOf(LiveTree live) {
-        Map<String, String> files = new HashMap<>(live.links());
-        live.files().keySet().forEach(path -> files.put(path, path));
-        return files;
+    private boolean hasOthersOf(LiveTree live) {
+        return othersOf(live.others()).count() == othersOf(stored.manifest().entries()).count()
+                && othersOf(live.others()).allMatch(entry -> reference.entry(entry.path()).filter(found -> isSame(entry, found)).isPresent());
     }
 
-    private static Map<String, String> filesOf(List<Entry> entries) {
-        Map<String, String> files = new HashMap<>();
-        for (Entry entry : entries) {
-            switch (entry) {
-                case RegularFile file -> files.put(file.path(), file.path());
-                case Entry.Image image -> files.put(image.path(), image.path());
-                case HardLink link -> files.put(link.path(), link.file());
-                case Directory directory -> { }
-                case SymbolicLink link -> { }
-                case Pipe pipe -> { }
-            }
-        }
-        return files;
+    /** Directories and symbolic links. Pipes hold nothing. */
+    private static Stream<Entry> othersOf(List<Entry> entries) {
+        return entries.stream().filter(entry -> entry instanceof Directory || entry instanceof SymbolicLink);
     }
 
-    /** Directories and symbolic links, without what a mere look at them may change. Pipes hold nothing. */
-    private static Set<String> othersOf(List<Entry> entries) {
-        return entries.stream()
-                .map(entry -> switch (entry) {
-                    case Directory directory -> "d" + directory.path();
-                    case SymbolicLink link -> "l" + link.path() + "\0" + link.target();
-                    case RegularFile file -> "";
-                    case Entry.Image image -> "";
-                    case HardLink link -> "";
-                    case Pipe pipe -> "";
-                })
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
+    /** Without what a mere look at them may change. */
+    private static boolean isSame(Entry live, Entry found) {
+        return live instanceof SymbolicLink link
+                ? found instanceof SymbolicLink other && link.target().equals(other.target())
+                : found instanceof Directory;
     }
 }

@@ -5,10 +5,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.capture.ChangeNotes;
-import dev.holdfast.storage.capture.LiveFile;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.image.Standby;
 import dev.holdfast.storage.manifest.Entry.Image;
+import dev.holdfast.storage.manifest.InvalidManifest;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.Aside;
 import dev.holdfast.storage.volume.Divergence;
@@ -146,14 +146,14 @@ final class LivePlace {
     }
 
     private Divergence divergence(String snapshot, Set<String> mirrored) throws IOException {
-        LiveTree live = LiveTree.read(layout.live(), PauseLimit.none());
         Optional<Stored> stored = volume.use(snapshot);
         if (stored.isEmpty()) {
-            long bytes = live.files().values().stream().mapToLong(LiveFile::size).sum();
-            return new Divergence(Optional.empty(), bytes, false);
+            return new Divergence(Optional.empty(), AsideShelf.bytes(layout.live()), false);
         }
         try {
-            return new LiveAgainstSnapshot(layout, volume.images, stored.get(), mirrored).compare(live);
+            return new LiveAgainstSnapshot(layout, volume.images, stored.get(), mirrored).compare(LiveTree.read(layout.live(), PauseLimit.none()));
+        } catch (InvalidManifest tooLargeToCompare) {
+            return new Divergence(Optional.of(stored.get().manifest().snapshot().takenAt()), AsideShelf.bytes(layout.live()), false);
         } finally {
             volume.release(snapshot);
         }

@@ -12,6 +12,7 @@ import dev.holdfast.storage.manifest.PartTree;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.manifest.WrongContent;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.ReceiveOutcome;
 import dev.holdfast.storage.volume.ReceiveOutcome.Failed;
@@ -42,11 +43,11 @@ final class ReceiveWork {
         this.work = layout.partial("receive");
     }
 
-    ReceiveOutcome receive() {
+    ReceiveOutcome receive(long greatestEpoch) {
         try {
             FileTree.delete(work);
             steps.reached(Steps.Step.RECEIVE_STARTED);
-            return receive(IncrementFormat.readHead(stream));
+            return Spill.within(layout.folder().getParent(), () -> receive(IncrementFormat.readHead(stream), greatestEpoch));
         } catch (StreamFailed e) {
             return new Failed(Reason.CUT, Failure.describe(e));
         } catch (InvalidManifest | WrongContent e) {
@@ -61,10 +62,13 @@ final class ReceiveWork {
         }
     }
 
-    private ReceiveOutcome receive(Head head) throws IOException {
+    private ReceiveOutcome receive(Head head, long greatestEpoch) throws IOException {
         Manifest manifest = head.manifest();
         if (!manifest.guest().equals(layout.guest())) {
             return new Failed(Reason.INVALID, "the stream is of guest '" + manifest.guest() + "'");
+        }
+        if (manifest.snapshot().epoch() > greatestEpoch) {
+            return Failed.ofLaterEpoch(manifest.snapshot().epoch(), greatestEpoch);
         }
         Optional<Stored> present = volume.store.find(manifest.snapshot().id());
         if (present.isPresent()) {
@@ -94,8 +98,8 @@ final class ReceiveWork {
         steps.reached(Steps.Step.MANIFEST_READ);
         BlockSource blocks = (file, block, into) ->
                 IncrementFormat.readBlock(stream, Blocks.length(file.size(), block), into);
-        TreeBuilder builder = new TreeBuilder(new PartTree(work.resolve("tree")), base, blocks, steps);
-        builder.build(manifest.files());
+        TreeBuilder builder = new TreeBuilder(new PartTree(work.resolve("tree")), base, blocks, steps, new PendingSync(work));
+        builder.build(manifest.entries());
         try (Closeable _ = manifest.images().isEmpty() ? null : volume.images.lock()) {
             for (ImageDelta image : ImageDelta.of(volume.images, stored, manifest)) {
                 bytes += image.receive(stream, steps);

@@ -7,6 +7,7 @@ import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +55,19 @@ final class SnapshotStore {
         return SnapshotName.isValid(id) ? folder(id).flatMap(SnapshotStore::open) : Optional.empty();
     }
 
+    /** Reads its manifest again. */
+    Optional<StoredSnapshot> findSummary(String id) {
+        return SnapshotName.isValid(id) ? folder(id).flatMap(SnapshotStore::readSummary) : Optional.empty();
+    }
+
+    private static Optional<StoredSnapshot> readSummary(Path folder) {
+        try {
+            return open(folder).map(stored -> stored.manifest().summary());
+        } catch (UncheckedIOException deletedMeanwhile) {
+            return Optional.empty();
+        }
+    }
+
     /** Where it lies, if it is complete. A manifest that was listed before is not read again. */
     Optional<Path> place(String id) {
         return SnapshotName.isValid(id) ? folder(id).filter(folder -> summary(folder).isPresent()) : Optional.empty();
@@ -91,7 +105,7 @@ final class SnapshotStore {
         if (summary != null) {
             return Optional.of(summary);
         }
-        Optional<StoredSnapshot> read = open(folder).map(stored -> stored.manifest().summary());
+        Optional<StoredSnapshot> read = readSummary(folder);
         read.ifPresent(found -> summaries.put(found.id(), found));
         return read;
     }

@@ -5,12 +5,14 @@ import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.host.file.Workers;
+import dev.holdfast.storage.capture.Batches;
 import dev.holdfast.storage.capture.Capture;
 import dev.holdfast.storage.capture.Comparison;
 import dev.holdfast.storage.capture.DiskCopies;
 import dev.holdfast.storage.capture.Known;
 import dev.holdfast.storage.capture.LeftOut;
 import dev.holdfast.storage.capture.LiveFile;
+import dev.holdfast.storage.capture.LiveFileCodec;
 import dev.holdfast.storage.capture.LiveInput;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.PausedCapture;
@@ -25,6 +27,8 @@ import dev.holdfast.storage.manifest.PartTree;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.manifest.SnapshotName;
 import dev.holdfast.storage.manifest.Stored;
+import dev.holdfast.storage.spill.Spill;
+import dev.holdfast.storage.spill.SpillMap;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.PauseFailed;
 import dev.holdfast.storage.volume.PauseLimit;
@@ -37,6 +41,7 @@ import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -44,14 +49,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -91,9 +93,11 @@ final class SnapshotWork {
     private final ImageWork images;
     private final Function<Manifest, List<ImageDelta>> deltas;
     private final Path work;
-    private final List<Path> unsynced = new ArrayList<>();
+    /** Parts of drafts live on in the snapshot as links, so they are synced with it. */
+    private final PendingSync unsynced;
     private Reference reference;
     private Known known;
+    private LiveTree pausedTree;
     private Map<String, LiveFile> quiet = Map.of();
     private Scratch scratch;
     private Optional<DiskCopies> disks = Optional.empty();
@@ -132,6 +136,7 @@ final class SnapshotWork {
         this.mostData = mostData;
         this.steps = steps;
         this.work = layout.partial("snapshot");
+        this.unsynced = new PendingSync(work);
     }
 
     SnapshotOutcome take() {
@@ -149,7 +154,8 @@ final class SnapshotWork {
             return dropped(e.reason(), e);
         } catch (InvalidManifest e) {
             return dropped(Reason.UNSUITABLE, e);
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException failed) {
+            IOException e = failed instanceof IOException checked ? checked : (IOException) failed.getCause();
             return dropped(Failure.isNoSpace(e, layout.folder()) ? Reason.NO_SPACE : Reason.IO, e);
         } finally {
             disks.ifPresent(DiskCopies::close);
@@ -159,8 +165,14 @@ final class SnapshotWork {
     }
 
     /** After a snapshot was taken: the live files that are as in it, for the next one. */
-    Map<String, LiveFile> known() {
-        return known.files();
+    Map<String, LiveFile> known(Spill lasting) {
+        SpillMap<LiveFile> still = LiveFileCodec.newMap(lasting);
+        quiet.forEach((path, file) -> {
+            if (file.equals(pausedTree.files().get(path))) {
+                still.add(path, file);
+            }
+        });
+        return still;
     }
 
     private Dropped dropped(Reason reason, IOException cause) {
@@ -187,6 +199,7 @@ final class SnapshotWork {
 
     /** Reads while the guest runs, until little is left for the pause or it does not become less. */
     private void readAhead(Workers workers) throws IOException {
+        reference.prepare();
         LiveTree tree = syncedTree();
         if (first && !reflink && unread(tree) <= SOON_READ) {
             warmUp(tree, workers);
@@ -235,7 +248,8 @@ final class SnapshotWork {
         PartTree drafted = new PartTree(work.resolve("draft-" + drafts));
         Manifest manifest = manifest(Duration.ZERO, capture.entries(form, reference));
         build(drafted, manifest, capture);
-        reference = new Reference(drafted, manifest.filesByPath());
+        reference = new Reference(drafted, manifest.entries());
+        reference.prepare();
         known = Known.unchanged(known.files());
         scratch.close();
         scratch = nextScratch();
@@ -246,35 +260,51 @@ final class SnapshotWork {
         LiveTree all = LiveTree.read(layout.live(), form, known.files(), PauseLimit.none(), mostData, images.names());
         LiveTree tree = disks.isPresent() ? disks.get().without(all) : all;
         boolean timesTell = !Files.getFileStore(layout.live()).type().equals("tmpfs");
-        quiet = new ConcurrentHashMap<>();
-        Map<String, LiveFile> files = new ConcurrentHashMap<>();
-        List<Callable<Void>> syncs = new ArrayList<>();
-        for (LiveFile file : tree.files().values()) {
-            if (known.holds(file)) {
-                quiet.put(file.path(), file);
-                files.put(file.path(), file);
-            } else {
-                syncs.add(() -> describeSynced(file, files, tree.leftOut(), timesTell));
+        SpillMap<LiveFile> files = LiveFileCodec.newMap();
+        SpillMap<LiveFile> quietFiles = LiveFileCodec.newMap();
+        List<Synced> batch = new ArrayList<>();
+        Runnable keepInOrder = () -> {
+            for (Synced each : batch) {
+                if (each.file != null) {
+                    files.add(each.file.path(), each.file);
+                }
+                if (each.isQuiet) {
+                    quietFiles.add(each.file.path(), each.file);
+                }
             }
-        }
+            batch.clear();
+        };
         try (Workers workers = Workers.waiting()) {
-            workers.run(syncs);
+            Batches syncs = new Batches(workers, keepInOrder);
+            for (LiveFile file : tree.files().values()) {
+                Synced synced = new Synced();
+                batch.add(synced);
+                if (known.holds(file)) {
+                    synced.file = file;
+                    synced.isQuiet = true;
+                    syncs.skip(file);
+                } else {
+                    syncs.add(file, () -> describeSynced(file, synced, tree.leftOut(), timesTell));
+                }
+            }
+            syncs.finish();
         }
-        tree.files().keySet().retainAll(files.keySet());
-        tree.files().replaceAll((path, file) -> files.get(path));
-        return tree;
+        quiet = quietFiles;
+        return new LiveTree(tree.others(), files, tree.links(), tree.leftOut());
     }
 
-    private Void describeSynced(LiveFile found, Map<String, LiveFile> files, LeftOut leftOut, boolean timesTell)
-            throws IOException {
+    /** The file is null if it could not be opened. */
+    private static final class Synced {
+        private LiveFile file;
+        private boolean isQuiet;
+    }
+
+    private Void describeSynced(LiveFile found, Synced synced, LeftOut leftOut, boolean timesTell) throws IOException {
         try (LiveInput live = LiveInput.open(layout.live(), found.path())) {
             Instant before = Instant.now();
             live.sync();
-            LiveFile file = live.describe(found);
-            files.put(file.path(), file);
-            if (timesTell && file.quietAt(before)) {
-                quiet.put(file.path(), file);
-            }
+            synced.file = live.describe(found);
+            synced.isQuiet = timesTell && synced.file.quietAt(before);
         } catch (NoSuchFileException vanished) {
             // A running guest deletes files; the pause has the last word.
         } catch (AccessDeniedException denied) {
@@ -291,9 +321,6 @@ final class SnapshotWork {
         List<Entry> entries = capture.entries(form, reference);
         entries.addAll(images.complete(disks));
         String leftOut = capture.tree().leftOut().summary();
-        if (leftOut != null && form == Form.COMPLETE) {
-            entries.set(0, Manifest.incomplete((Entry.Directory) entries.getFirst(), leftOut));
-        }
         EntryRules.check(form, entries);
         Manifest manifest = manifest(takenAt, entries);
         Path complete = Durable.createDirectory(work.resolve("complete"));
@@ -301,7 +328,7 @@ final class SnapshotWork {
         Stored.complete(complete, layout.snapshots(), manifest, steps);
         images.stored(manifest.snapshot());
         long changed = new MissingBlocks(base, manifest).bytes() + ImageDelta.size(deltas.apply(manifest)).dataBytes();
-        known = Known.unchanged(stillQuiet(capture.tree()));
+        pausedTree = capture.tree();
         return new Taken(manifest.summary(), paused, OptionalLong.of(changed), leftOut);
     }
 
@@ -329,7 +356,7 @@ final class SnapshotWork {
     }
 
     private static List<String> readable(Set<String> paths) {
-        return paths.stream().sorted().limit(MOST_NAMED).map(Names::readable).toList();
+        return paths.stream().limit(MOST_NAMED).sorted().map(Names::readable).toList();
     }
 
     private Manifest manifest(Duration takenAt, List<Entry> entries) {
@@ -342,22 +369,12 @@ final class SnapshotWork {
     }
 
     private void build(PartTree target, Manifest manifest, Capture capture) throws IOException {
-        TreeBuilder builder = new TreeBuilder(target, reference, capture, steps);
-        builder.build(manifest.files());
+        TreeBuilder builder = new TreeBuilder(target, reference, capture, steps, unsynced);
+        builder.build(manifest.entries());
         boolean draft = target.root().getParent().equals(work);
-        if (draft) {
-            unsynced.addAll(builder.written());
-        } else {
-            // Parts of drafts live on in the snapshot as links, so they are synced with it.
-            Durable.syncAll(unsynced);
+        if (!draft) {
             builder.sync();
         }
-    }
-
-    private Map<String, LiveFile> stillQuiet(LiveTree paused) {
-        Map<String, LiveFile> still = new HashMap<>(quiet);
-        still.values().removeIf(file -> !file.equals(paused.files().get(file.path())));
-        return still;
     }
 
     private Scratch nextScratch() throws IOException {

@@ -1,11 +1,11 @@
 package dev.holdfast.storage.directory;
 
-import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.BlockHash;
 import dev.holdfast.storage.manifest.BlockIndex;
 import dev.holdfast.storage.manifest.BlockSource;
 import dev.holdfast.storage.manifest.Blocks;
+import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.manifest.PartTree;
 import dev.holdfast.storage.manifest.Reference;
@@ -17,13 +17,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Builds the stored tree of a snapshot: unchanged parts as hard links, changed ones from blocks of the reference and
@@ -38,24 +36,30 @@ final class TreeBuilder {
     private final Steps steps;
     /** Of what is being built; made at the first need. */
     private BlockIndex index;
-    private List<RegularFile> files = List.of();
-    private final List<Path> written = new ArrayList<>();
-    private final Set<Path> directories = new HashSet<>();
+    private List<Entry> entries = List.of();
+    private final PendingSync written;
+    private final PendingSync directories;
+    private Path recentDirectory;
     private final ByteBuffer buffer = ByteBuffer.allocate(Blocks.PART);
 
-    TreeBuilder(PartTree tree, Reference reference, BlockSource source, Steps steps) {
+    /** @param written gets each part that is written, and may hold those of drafts already */
+    TreeBuilder(PartTree tree, Reference reference, BlockSource source, Steps steps, PendingSync written) {
+        this.written = written;
+        this.directories = new PendingSync(tree.root());
         this.tree = tree;
         this.reference = reference;
         this.source = source;
         this.steps = steps;
     }
 
-    void build(List<RegularFile> files) throws IOException {
-        this.files = files;
+    void build(List<Entry> entries) throws IOException {
+        this.entries = entries;
         directory(tree.root());
-        for (RegularFile file : files) {
-            for (int part = file.nextPart(0); part >= 0; part = file.nextPart(part + 1)) {
-                build(file, part);
+        for (Entry entry : entries) {
+            if (entry instanceof RegularFile file) {
+                for (int part = file.nextPart(0); part >= 0; part = file.nextPart(part + 1)) {
+                    build(file, part);
+                }
             }
         }
         steps.reached(Steps.Step.TREE_WRITTEN);
@@ -63,14 +67,9 @@ final class TreeBuilder {
 
     /** Makes every written part and every name durable. */
     void sync() throws IOException {
-        Durable.syncAll(written);
-        Durable.syncAll(directories);
+        written.sync();
+        directories.sync();
         steps.reached(Steps.Step.TREE_SYNCED);
-    }
-
-    /** Parts written and not yet synced by {@link #sync()}. */
-    List<Path> written() {
-        return written;
     }
 
     private void build(RegularFile file, int part) throws IOException {
@@ -161,13 +160,13 @@ final class TreeBuilder {
 
     private BlockIndex index() {
         if (index == null) {
-            index = new BlockIndex(files);
+            index = new BlockIndex(entries);
         }
         return index;
     }
 
     private void copy(Location from, RegularFile file, int first) throws IOException {
-        boolean inThisPart = from.tree() == tree && from.file() == file && from.block() >= first;
+        boolean inThisPart = from.tree() == tree && from.file().path().equals(file.path()) && from.block() >= first;
         if (inThisPart) {
             int length = Blocks.length(file.size(), from.block());
             buffer.put(buffer.duplicate().clear().slice((from.block() - first) * Blocks.BLOCK, length));
@@ -193,11 +192,13 @@ final class TreeBuilder {
     }
 
     private void directory(Path directory) throws IOException {
-        if (directories.add(directory)) {
+        if (!directory.equals(recentDirectory) && !Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
             if (!directory.equals(tree.root())) {
                 directory(directory.getParent());
             }
             Files.createDirectory(directory);
+            directories.add(directory);
         }
+        recentDirectory = directory;
     }
 }

@@ -289,7 +289,7 @@ public final class ImageStore {
     /** Empty if its manifest is gone or damaged. One that merely cannot be read now ends the sweep: its blocks must stay. */
     private static Optional<List<Image>> imagesOf(Path snapshot) throws IOException {
         try {
-            return Optional.of(Stored.open(snapshot).manifest().images());
+            return Optional.of(Stored.open(snapshot).images());
         } catch (NoSuchFileException | InvalidManifest noSnapshot) {
             return Optional.empty();
         }

@@ -25,4 +25,17 @@ public record Attributes(int mode, int user, int group, long mtime, Map<String, 
     public static Attributes plain(int mode, long mtime) {
         return new Attributes(mode, UNKNOWN, UNKNOWN, mtime, Map.of());
     }
+
+    /** About what its extended attributes take of the heap. */
+    public long extendedBytes() {
+        long bytes = 0;
+        for (Map.Entry<String, String> attribute : extended.entrySet()) {
+            bytes += extendedBytes(attribute.getKey(), attribute.getValue());
+        }
+        return bytes;
+    }
+
+    public static long extendedBytes(String name, String value) {
+        return 128 + name.length() + value.length();
+    }
 }

@@ -19,7 +19,7 @@ public final class BlockHashes {
     /** Of an empty file. */
     public static final BlockHashes NONE = new BlockHashes(new byte[0]);
 
-    private static final int GROUP = 256;
+    private static final int GROUP = 16;
     private static final byte[] HOLES = new byte[GROUP * Blocks.HASH];
     private static final byte[] ZERO_BLOCK = Blocks.sha256().digest(Blocks.ZEROS);
 
@@ -82,6 +82,22 @@ public final class BlockHashes {
             }
             return new BlockHashes(all);
         }
+    }
+
+    /** About what it takes of the heap. */
+    long memory() {
+        return flat != null ? flat.length : (long) groups.length * HOLES.length;
+    }
+
+    /** Reads what {@link #writeData} wrote, keeps nothing, and returns what {@link #memory} would be. */
+    static long skipData(DataInput in, int count) throws IOException {
+        int[] lastGroup = {-1};
+        long[] memory = {0};
+        readData(in, count, (_, block) -> {
+            memory[0] += block / GROUP == lastGroup[0] ? 0 : Math.min(GROUP, count) * Blocks.HASH;
+            lastGroup[0] = block / GROUP;
+        });
+        return memory[0];
     }
 
     public int count() {

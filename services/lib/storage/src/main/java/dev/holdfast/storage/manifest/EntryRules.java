@@ -4,10 +4,10 @@ import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.HardLink;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
-import java.util.HashSet;
+import dev.holdfast.storage.spill.Codec;
+import dev.holdfast.storage.spill.SpillMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What a list of entries must hold before a single file is written from it. Because a parent must be a directory of
@@ -17,6 +17,9 @@ public final class EntryRules {
 
     private static final int MAX_NAME = 255;
     private static final int MAX_PATH = 4000;
+    private static final String FOLDER = "d";
+    private static final String FILE = "f";
+    private static final String OTHER = "o";
 
     private EntryRules() {}
 
@@ -24,24 +27,22 @@ public final class EntryRules {
         if (entries.isEmpty() || !(entries.getFirst() instanceof Directory root) || !root.path().isEmpty()) {
             throw new InvalidManifest("manifest: the first entry is not the volume itself");
         }
-        Set<String> seen = new HashSet<>(Set.of(""));
-        Set<String> directories = new HashSet<>(Set.of(""));
-        Set<String> files = new HashSet<>();
+        SpillMap<String> kinds = new SpillMap<>(Codec.TEXT);
+        kinds.add("", FOLDER);
+        String checkedParent = "";
         for (Entry entry : entries.subList(1, entries.size())) {
             String path = entry.path();
             checkNames(form, path);
-            if (!directories.contains(parent(path))) {
+            if (!parent(path).equals(checkedParent) && !FOLDER.equals(kinds.get(parent(path)))) {
                 throw invalid(path, "its parent is not a directory named before it");
             }
-            if (!seen.add(path)) {
+            checkedParent = parent(path);
+            boolean isLinkable = entry instanceof RegularFile && form == Form.COMPLETE;
+            if (kinds.put(path, entry instanceof Directory ? FOLDER : isLinkable ? FILE : OTHER) != null) {
                 throw invalid(path, "named twice");
             }
-            switch (entry) {
-                case Directory directory -> directories.add(path);
-                case RegularFile file when form == Form.COMPLETE -> files.add(path);
-                case HardLink link when !files.contains(link.file()) -> throw invalid(
-                        path, "it is a link to '" + Names.readable(link.file()) + "', which is not a file listed before it");
-                default -> { }
+            if (entry instanceof HardLink link && !FILE.equals(kinds.get(link.file()))) {
+                throw invalid(path, "it is a link to '" + Names.readable(link.file()) + "', which is not a file listed before it");
             }
         }
     }

@@ -3,14 +3,14 @@ package dev.holdfast.storage.manifest;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
+import dev.holdfast.storage.spill.SpillList;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a snapshot holds.
@@ -26,7 +26,7 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
     private static final String LEFT_OUT = "holdfast.left-out";
 
     public Manifest {
-        entries = List.copyOf(entries);
+        entries = entries instanceof SpillList ? entries : List.copyOf(entries);
     }
 
     /** The entry of the volume itself, for a snapshot that lacks what that sentence names. {@link Form#PLAIN} does not keep it. */
@@ -42,15 +42,8 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
         return bytes == null ? null : new String(Names.bytes(bytes), StandardCharsets.UTF_8);
     }
 
-    public List<RegularFile> files() {
-        return entries.stream()
-                .filter(RegularFile.class::isInstance)
-                .map(RegularFile.class::cast)
-                .toList();
-    }
-
-    public Map<String, RegularFile> filesByPath() {
-        return files().stream().collect(Collectors.toMap(RegularFile::path, Function.identity()));
+    public Stream<RegularFile> files() {
+        return entries.stream().filter(RegularFile.class::isInstance).map(RegularFile.class::cast);
     }
 
     public List<Entry.Image> images() {
@@ -63,14 +56,17 @@ public record Manifest(String guest, Snapshot snapshot, Form form, List<Entry> e
     }
 
     public StoredSnapshot summary() {
-        List<RegularFile> files = files();
-        return new StoredSnapshot(
-                snapshot, treeBytes() + images().stream().mapToLong(Entry.Image::dataBytes).sum(), OptionalInt.of(files.size() + images().size()),
-                leftOut());
+        long bytes = 0;
+        int files = 0;
+        for (Entry entry : entries) {
+            bytes += entry instanceof RegularFile file ? file.dataBytes() : entry instanceof Entry.Image image ? image.dataBytes() : 0;
+            files += entry instanceof RegularFile || entry instanceof Entry.Image ? 1 : 0;
+        }
+        return new StoredSnapshot(snapshot, bytes, OptionalInt.of(files), leftOut());
     }
 
     /** What takes room: sizes, without holes and images. */
     public long treeBytes() {
-        return files().stream().mapToLong(RegularFile::dataBytes).sum();
+        return files().mapToLong(RegularFile::dataBytes).sum();
     }
 }

@@ -8,15 +8,16 @@ import dev.holdfast.storage.manifest.Entry.HardLink;
 import dev.holdfast.storage.manifest.Entry.Pipe;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.manifest.Entry.SymbolicLink;
-import java.io.ByteArrayInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +29,12 @@ import java.util.TreeMap;
 public final class ManifestFormat {
 
     public static final int MAX_BYTES = 256 * 1024 * 1024;
-    static final int MAX_ENTRIES = 1_000_000;
+    /** A million names and the volume itself. */
+    public static final int MAX_ENTRIES = 1_000_001;
+    /** Of all extended attributes of one file. XFS has no limit of its own. */
+    public static final int MAX_EXTENDED = 1024 * 1024;
+    /** A larger manifest is read from its file again whenever an entry is needed. */
+    static final int IN_MEMORY = 256 * 1024;
     public static final int MODE = 07777;
     private static final int PLAIN_MODE = 0777;
     private static final int MAX_TEXT = 4096;
@@ -37,35 +43,56 @@ public final class ManifestFormat {
 
     private ManifestFormat() {}
 
+    /** All in memory; {@link #write} needs none. */
     public static byte[] encode(Manifest manifest) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            Snapshot snapshot = manifest.snapshot();
-            out.writeLong(manifest.form().magic());
-            text(out, manifest.guest());
-            text(out, snapshot.id());
-            out.writeLong(snapshot.epoch());
-            out.writeLong(snapshot.sequence());
-            out.writeLong(snapshot.takenAt().toNanos());
-            text(out, snapshot.owner());
-            out.writeLong(snapshot.ownerIncarnation().boot());
-            out.writeLong(snapshot.ownerIncarnation().k());
-            encodeEntries(manifest.form(), manifest.entries(), out);
+        try {
+            write(manifest, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        bytes.writeBytes(Blocks.sha256().digest(bytes.toByteArray()));
         return bytes.toByteArray();
+    }
+
+    /** @throws InvalidManifest if no node would read one of that size */
+    static void write(Manifest manifest, OutputStream to) throws IOException {
+        MessageDigest digest = Blocks.sha256();
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new DigestOutputStream(to, digest), Blocks.BLOCK));
+        Snapshot snapshot = manifest.snapshot();
+        out.writeLong(manifest.form().magic());
+        text(out, manifest.guest());
+        text(out, snapshot.id());
+        out.writeLong(snapshot.epoch());
+        out.writeLong(snapshot.sequence());
+        out.writeLong(snapshot.takenAt().toNanos());
+        text(out, snapshot.owner());
+        out.writeLong(snapshot.ownerIncarnation().boot());
+        out.writeLong(snapshot.ownerIncarnation().k());
+        encodeEntries(manifest.form(), manifest.entries(), out);
+        out.flush();
+        if (out.size() > MAX_BYTES - Blocks.HASH) {
+            throw tooLarge();
+        }
+        to.write(digest.digest());
+    }
+
+    public static InvalidManifest tooLarge() {
+        return new InvalidManifest("the volume's names, attributes and checksums take more than " + (MAX_BYTES >> 20)
+                + " MiB, which is the limit for a plain folder: keep its volumes on ZFS");
     }
 
     static void encodeEntries(Form form, List<Entry> entries, DataOutputStream out) throws IOException {
         out.writeInt(entries.size());
         for (Entry entry : entries) {
-            if (form == Form.PLAIN) {
-                encodePlain(out, entry);
-            } else {
-                encode(out, entry);
-            }
+            encode(form, out, entry);
+        }
+    }
+
+    static void encode(Form form, DataOutputStream out, Entry entry) throws IOException {
+        if (form == Form.PLAIN) {
+            encodePlain(out, entry);
+        } else {
+            encode(out, entry);
         }
     }
 
@@ -137,7 +164,7 @@ public final class ManifestFormat {
         }
     }
 
-    private static void attributes(DataOutputStream out, Attributes attributes) throws IOException {
+    static void attributes(DataOutputStream out, Attributes attributes) throws IOException {
         out.writeShort(attributes.mode());
         out.writeInt(attributes.user());
         out.writeInt(attributes.group());
@@ -149,40 +176,6 @@ public final class ManifestFormat {
             out.writeInt(value.length);
             out.write(value);
         }
-    }
-
-    /**
-     * @throws InvalidManifest if the checksum, the form, a path or the derived id is wrong
-     */
-    public static Manifest decode(byte[] bytes) throws InvalidManifest {
-        int body = bytes.length - Blocks.HASH;
-        if (body < 0 || !Arrays.equals(bytes, body, bytes.length, digest(bytes, body), 0, Blocks.HASH)) {
-            throw new InvalidManifest("manifest of " + bytes.length + " bytes: its checksum does not match");
-        }
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, body))) {
-            return checked(decode(in));
-        } catch (InvalidManifest e) {
-            throw e;
-        } catch (IOException | IllegalArgumentException | ArithmeticException e) {
-            throw new InvalidManifest("manifest: " + e.getMessage());
-        }
-    }
-
-    private static Manifest checked(Manifest manifest) throws InvalidManifest {
-        Snapshot snapshot = manifest.snapshot();
-        EntryRules.check(manifest.form(), manifest.entries());
-        String derived = SnapshotName.derive(
-                manifest.guest(), snapshot.epoch(), snapshot.sequence(), manifest.form(), manifest.entries());
-        if (!derived.equals(snapshot.id())) {
-            throw new InvalidManifest("snapshot id " + snapshot.id() + ": its content gives " + derived);
-        }
-        return manifest;
-    }
-
-    private static byte[] digest(byte[] bytes, int length) {
-        var digest = Blocks.sha256();
-        digest.update(bytes, 0, length);
-        return digest.digest();
     }
 
     /**
@@ -202,18 +195,6 @@ public final class ManifestFormat {
         return new Manifest(guest, new Snapshot(id, epoch, sequence, takenAt, owner, incarnation), form, List.of());
     }
 
-    private static Manifest decode(DataInputStream in) throws IOException {
-        Manifest head = head(in);
-        List<Entry> entries = new ArrayList<>();
-        for (int left = count(in); left > 0; left--) {
-            entries.add(next(head.form(), in, ManifestFormat::hashes));
-        }
-        if (in.available() > 0) {
-            throw new InvalidManifest("manifest: " + in.available() + " bytes after its last entry");
-        }
-        return new Manifest(head.guest(), head.snapshot(), head.form(), entries);
-    }
-
     /** How many entries follow the head. */
     static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
@@ -230,6 +211,10 @@ public final class ManifestFormat {
     /** Reads the hashes of a file of that size. */
     interface HashReader {
         BlockHashes read(Form form, DataInputStream in, long size) throws IOException;
+
+        default BlockHashes readPages(DataInputStream in, int count) throws IOException {
+            return BlockHashes.readData(in, count);
+        }
     }
 
     static BlockHashes hashes(Form form, DataInputStream in, long size) throws IOException {
@@ -266,15 +251,15 @@ public final class ManifestFormat {
             case 'd' -> new Directory(text(in), attributes(in));
             case 'f' -> file(in, hashes);
             case 'l' -> new SymbolicLink(text(in), text(in), attributes(in));
-            case 'i' -> image(in, text(in), attributes(in), in.readLong());
+            case 'i' -> image(in, hashes, text(in), attributes(in), in.readLong());
             case 'p' -> new Pipe(text(in), attributes(in));
             case 'h' -> new HardLink(text(in), text(in));
             default -> throw new InvalidManifest("manifest: unknown type of entry " + type);
         };
     }
 
-    private static Entry image(DataInputStream in, String path, Attributes attributes, long size) throws IOException {
-        return new Entry.Image(path, attributes, size, in.readLong(), BlockHashes.readData(in, Entry.Image.pageCount(size)));
+    private static Entry image(DataInputStream in, HashReader hashes, String path, Attributes attributes, long size) throws IOException {
+        return new Entry.Image(path, attributes, size, in.readLong(), hashes.readPages(in, Entry.Image.pageCount(size)));
     }
 
     private static RegularFile file(DataInputStream in, HashReader hashes) throws IOException {
@@ -287,13 +272,14 @@ public final class ManifestFormat {
         return new RegularFile(path, attributes, size, hashes.read(Form.COMPLETE, in, size));
     }
 
-    private static Attributes attributes(DataInputStream in) throws IOException {
+    static Attributes attributes(DataInputStream in) throws IOException {
         int mode = mode(in, MODE);
         int user = in.readInt();
         int group = in.readInt();
         long mtime = in.readLong();
         int count = in.readUnsignedShort();
         Map<String, String> extended = count == 0 ? Map.of() : new TreeMap<>();
+        long bytes = 0;
         for (int i = 0; i < count; i++) {
             String name = text(in);
             int length = in.readInt();
@@ -301,7 +287,13 @@ public final class ManifestFormat {
                 throw new InvalidManifest(
                         "manifest: an attribute of " + length + " bytes, the limit is " + MAX_VALUE);
             }
-            extended.put(name, Names.of(exactly(in, length)));
+            String value = Names.of(exactly(in, length));
+            bytes += Attributes.extendedBytes(name, value);
+            // Earlier releases wrote them without a limit.
+            if (bytes > 8L * MAX_EXTENDED) {
+                throw new InvalidManifest("manifest: a file's attributes have more than " + 8 * MAX_EXTENDED + " bytes");
+            }
+            extended.put(name, value);
         }
         return new Attributes(mode, user, group, mtime, extended);
     }
@@ -330,8 +322,8 @@ public final class ManifestFormat {
     }
 
     private static byte[] exactly(DataInputStream in, int length) throws IOException {
-        byte[] bytes = in.readNBytes(length);
-        if (bytes.length < length) {
+        byte[] bytes = new byte[length];
+        if (in.readNBytes(bytes, 0, length) < length) {
             throw new InvalidManifest("manifest: ends within a text");
         }
         return bytes;

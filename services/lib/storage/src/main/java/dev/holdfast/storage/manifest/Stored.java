@@ -3,9 +3,12 @@ package dev.holdfast.storage.manifest;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.storage.volume.Steps;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /**
  * A snapshot in its directory.
@@ -20,13 +23,22 @@ public record Stored(Path folder, Manifest manifest) {
         return new PartTree(folder.resolve("tree"));
     }
 
+    /** Those of the manifest, for a caller that is not {@link dev.holdfast.storage.spill.Spill#within} a piece of work. */
+    public List<Entry.Image> images() throws IOException {
+        try {
+            return manifest.images();
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
+    }
+
     /** @throws IOException if there is no manifest or it is damaged */
     public static Stored open(Path folder) throws IOException {
         Path manifest = folder.resolve(MANIFEST);
         if (Files.size(manifest) > ManifestFormat.MAX_BYTES) {
             throw new InvalidManifest("manifest " + manifest + ": larger than " + ManifestFormat.MAX_BYTES + " bytes");
         }
-        Stored stored = new Stored(folder, ManifestFormat.decode(Files.readAllBytes(manifest)));
+        Stored stored = new Stored(folder, ManifestReader.stored(manifest));
         if (!stored.manifest.snapshot().id().equals(folder.getFileName().toString())) {
             throw new InvalidManifest("manifest " + manifest + ": it belongs to "
                     + stored.manifest.snapshot().id());
@@ -37,7 +49,9 @@ public record Stored(Path folder, Manifest manifest) {
     /** The last steps that make a built tree a snapshot: manifest, sync, rename, sync. */
     public static Stored complete(Path working, Path home, Manifest manifest, Steps steps) throws IOException {
         Path file = working.resolve(MANIFEST);
-        Durable.write(file, ByteBuffer.wrap(ManifestFormat.encode(manifest)));
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+            ManifestFormat.write(manifest, out);
+        }
         Durable.sync(file);
         Durable.sync(working);
         steps.reached(Steps.Step.MANIFEST_SYNCED);

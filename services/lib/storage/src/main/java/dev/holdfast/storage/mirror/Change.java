@@ -18,6 +18,9 @@ public final class Change {
     /** Of one change. */
     public static final int MOST_DATA = 256 << 10;
 
+    /** As a specification allows. */
+    private static final long LARGEST_DISK = 64L << 40;
+
     private static final int LONGEST_NAME = 1024;
     private static final int SIZE = 4;
     private static final int KIND = 8;
@@ -87,6 +90,11 @@ public final class Change {
         in.readFully(bytes.array(), NAME, size() - NAME);
         if (bytes.getInt(0) != checksum() || Byte.toUnsignedInt(bytes.get(KIND)) >= KINDS.length) {
             throw new Damaged("a change does not match its checksum");
+        }
+        boolean hasData = kind() == Kind.WRITE || kind() == Kind.REPLACE;
+        boolean isInDisk = offset() >= 0 && length() >= 0 && length() <= LARGEST_DISK - offset();
+        if ((hasData || kind() == Kind.ZERO) && !isInDisk || hasData && length() > size() - NAME) {
+            throw new Damaged("a change of " + length() + " bytes at byte " + offset());
         }
         return this;
     }

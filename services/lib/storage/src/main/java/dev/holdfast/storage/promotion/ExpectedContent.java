@@ -17,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -118,15 +117,14 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
     private void requireSizes(String snapshot, Predicate<String> which) throws IOException {
         FolderCheck live = new FolderCheck(driver.livePath(guest));
         try (ReadableSnapshot read = driver.read(guest, snapshot)) {
-            for (Map.Entry<String, Long> file : SnapshotContent.leastSizes(read).entrySet()) {
-                if (which.test(file.getKey())) {
-                    live.requireReadable(file.getKey());
-                    if (Files.size(live.folder().resolve(file.getKey())) < file.getValue()) {
-                        throw new Damage(
-                                live.folder().resolve(file.getKey()) + " is shorter than in its newest snapshot");
+            SnapshotContent.leastSizes(read, (file, leastSize) -> {
+                if (which.test(file)) {
+                    live.requireReadable(file);
+                    if (Files.size(live.folder().resolve(file)) < leastSize) {
+                        throw new Damage(live.folder().resolve(file) + " is shorter than in its newest snapshot");
                     }
                 }
-            }
+            });
         }
     }
 

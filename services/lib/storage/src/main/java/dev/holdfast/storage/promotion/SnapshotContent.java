@@ -1,21 +1,22 @@
 package dev.holdfast.storage.promotion;
 
-import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.host.file.Names;
 import dev.holdfast.storage.manifest.Entry;
+import dev.holdfast.storage.manifest.ManifestFile;
 import dev.holdfast.storage.manifest.Stored;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * What a snapshot holds, as far as it was asked.
@@ -34,27 +35,38 @@ record SnapshotContent(boolean isEmpty, List<String> files) {
             };
             read.requireIntact();
             return content;
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         }
     }
 
+    /** Takes the name of a file, and the size that it must have at least. */
+    interface SizeCheck {
+        void check(String file, long leastSize) throws IOException;
+    }
+
     /** The sizes of its images, and 1 for each other file with data. On ZFS, the sizes of the files at its top. */
-    static Map<String, Long> leastSizes(ReadableSnapshot snapshot) throws IOException {
-        Map<String, Long> sizes = new TreeMap<>();
-        snapshot.images().forEach(image -> sizes.put(image.name(), image.bytes()));
-        if (snapshot.layout() == ReadableSnapshot.Layout.FILES) {
-            for (Path file : FileTree.children(snapshot.folder())) {
-                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    sizes.put(file.getFileName().toString(), Files.size(file));
-                }
-            }
-        } else {
-            for (Entry entry : Stored.open(snapshot.folder()).manifest().entries()) {
-                if (entry instanceof Entry.RegularFile file && file.size() > 0) {
-                    sizes.put(Names.readable(file.path()), 1L);
-                }
-            }
+    static void leastSizes(ReadableSnapshot snapshot, SizeCheck sizes) throws IOException {
+        for (ReadableSnapshot.Disk image : snapshot.images()) {
+            sizes.check(image.name(), image.bytes());
         }
-        return sizes;
+        if (snapshot.layout() == ReadableSnapshot.Layout.PARTS) {
+            ManifestFile.open(snapshot.folder().resolve(Stored.MANIFEST)).forEach(entry -> {
+                if (entry instanceof Entry.RegularFile file && file.size() > 0) {
+                    sizes.check(Names.readable(file.path()), 1);
+                }
+            });
+            return;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(snapshot.folder())) {
+            for (Path file : files) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    sizes.check(file.getFileName().toString(), Files.size(file));
+                }
+            }
+        } catch (DirectoryIteratorException unreadable) {
+            throw unreadable.getCause();
+        }
     }
 
     private static SnapshotContent of(List<Entry> entries, List<String> named) {

@@ -1,5 +1,6 @@
 package dev.holdfast.storage.staging;
 
+import dev.holdfast.storage.volume.FileSystemSync;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.zfs.RecordSize;
 import dev.holdfast.storage.zfs.command.Zfs;

@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.storage.volume.FileSystemSync;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import java.io.IOException;
 import java.nio.file.Files;

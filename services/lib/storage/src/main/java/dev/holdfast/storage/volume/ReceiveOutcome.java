@@ -19,7 +19,11 @@ public sealed interface ReceiveOutcome {
     }
 
     /** @param detail one sentence for people */
-    record Failed(Reason reason, String detail) implements ReceiveOutcome {}
+    record Failed(Reason reason, String detail) implements ReceiveOutcome {
+        public static Failed ofLaterEpoch(long epoch, long ofSender) {
+            return new Failed(Reason.INVALID, "the snapshot is of epoch " + epoch + ", but its sender has only epoch " + ofSender);
+        }
+    }
 
     enum Reason {
         /** The stream ended or failed before it was complete. */

@@ -149,7 +149,12 @@ public interface VolumeDriver {
     }
 
     /** Reads one increment, or the rest of one, to the end of the stream, which stays open. */
-    ReceiveOutcome receive(String guest, InputStream stream);
+    default ReceiveOutcome receive(String guest, InputStream stream) {
+        return receive(guest, stream, Long.MAX_VALUE);
+    }
+
+    /** @param greatestEpoch that of the sender; a snapshot that claims a later one is refused, because it would outrank true ones */
+    ReceiveOutcome receive(String guest, InputStream stream, long greatestEpoch);
 
     /** Keeps in mind that the other node holds this snapshot too: retention keeps the newest common one. */
     void noteCommon(String guest, String node, String snapshot) throws IOException;

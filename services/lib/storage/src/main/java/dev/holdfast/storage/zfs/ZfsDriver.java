@@ -288,14 +288,14 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     @Override
-    public ReceiveOutcome receive(String guest, InputStream stream) {
+    public ReceiveOutcome receive(String guest, InputStream stream, long greatestEpoch) {
         GuestDatasets datasets = datasets(guest);
         if (!datasets.receiveLock.tryLock()) {
             return new ReceiveOutcome.Failed(
                     ReceiveOutcome.Reason.BUSY, "another receive of guest '" + guest + "' is under way");
         }
         try {
-            return new ZfsReceive(datasets, stream, steps).receive();
+            return new ZfsReceive(datasets, stream, steps).receive(greatestEpoch);
         } finally {
             datasets.receiveLock.unlock();
         }

@@ -57,7 +57,7 @@ final class ZfsReceive {
         this.steps = steps;
     }
 
-    ReceiveOutcome receive() {
+    ReceiveOutcome receive(long greatestEpoch) {
         try {
             steps.reached(Steps.Step.RECEIVE_STARTED);
             // First, for the owner is still getting its stream ready.
@@ -65,6 +65,9 @@ final class ZfsReceive {
             StreamHead head = StreamHead.readFrom(stream);
             if (!head.guest().equals(datasets.guest)) {
                 return new Failed(Reason.INVALID, "the stream is of guest '" + head.guest() + "'");
+            }
+            if (head.identity().epoch() > greatestEpoch) {
+                return Failed.ofLaterEpoch(head.identity().epoch(), greatestEpoch);
             }
             ReceiveOutcome outcome = receive(state, head);
             return outcome instanceof Stored stored && encrypted ? withKeys(stored) : outcome;

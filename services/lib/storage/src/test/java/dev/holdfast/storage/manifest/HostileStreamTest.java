@@ -10,6 +10,8 @@ import dev.holdfast.storage.manifest.Entry.Directory;
 import dev.holdfast.storage.manifest.Entry.RegularFile;
 import dev.holdfast.storage.manifest.Entry.SymbolicLink;
 import dev.holdfast.storage.promotion.Promotion;
+import dev.holdfast.storage.spill.PagedFile;
+import dev.holdfast.storage.spill.Spill;
 import dev.holdfast.storage.volume.ReceiveOutcome.Failed;
 import dev.holdfast.storage.volume.ReceiveOutcome.Reason;
 import dev.holdfast.storage.volume.StoredSnapshot;
@@ -132,7 +134,7 @@ class HostileStreamTest {
         List<Entry> entries = List.of(
                 new Directory("", 0755, 0),
                 new RegularFile("big", 0644, 0, Long.MAX_VALUE, new BlockHashes(new byte[0])));
-        assertThatThrownBy(() -> ManifestFormat.decode(ManifestFormat.encode(manifest(entries))))
+        assertThatThrownBy(() -> received(ManifestFormat.encode(manifest(entries))))
                 .isInstanceOf(InvalidManifest.class)
                 .hasMessageContaining("without hashes");
     }
@@ -146,5 +148,11 @@ class HostileStreamTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         IncrementFormat.writeHead(bytes, Optional.empty(), ManifestFormat.encode(manifest(entries)));
         return bytes.toByteArray();
+    }
+
+    private static Manifest received(byte[] manifest) throws IOException {
+        PagedFile bytes = new PagedFile(Spill.current());
+        bytes.output().write(manifest);
+        return ManifestReader.received(bytes);
     }
 }

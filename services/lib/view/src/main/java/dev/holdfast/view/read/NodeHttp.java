@@ -14,6 +14,8 @@ import java.util.Optional;
 /** Asks nodes for what they say of themselves. To be closed. */
 public final class NodeHttp implements AutoCloseable {
 
+    /** Above the metrics of a node with the most guests. */
+    private static final int MOST_BYTES = 8 << 20;
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final HttpClient client = PlainHttp.client(ANSWER);
@@ -40,7 +42,7 @@ public final class NodeHttp implements AutoCloseable {
         URI uri = URI.create("http://" + address + ":" + port + path);
         try {
             HttpRequest request = HttpRequest.newBuilder(uri).GET().timeout(within).build();
-            var response = client.send(request, BodyHandlers.ofString());
+            var response = client.send(request, BodyHandlers.limiting(BodyHandlers.ofString(), MOST_BYTES));
             return Optional.of(new Answer(response.statusCode(), response.body().strip()));
         } catch (IOException noAnswer) {
             return Optional.empty();
