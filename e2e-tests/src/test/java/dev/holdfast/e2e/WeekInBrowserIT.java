@@ -17,6 +17,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.SearchPath;
+import dev.holdfast.messaging.security.Sha256;
 import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.view.browser.Browser;
 import java.io.RandomAccessFile;
@@ -131,7 +132,8 @@ class WeekInBrowserIT {
         cluster.await(
                 "a cut upload leaves nothing", PATIENCE, () -> images.toFile().list().length == 0);
 
-        assertThat(upload(iso).await("#upload-result:is(.ok, .warn, .bad)")).isEqualTo(IMAGE + " is stored on a, b, c");
+        assertThat(upload(iso).await("#upload-result:is(.ok, .warn, .bad)"))
+                .isEqualTo(IMAGE + " is stored on a, b, c. Its SHA-256 is " + Sha256.hex(Files.readAllBytes(iso)));
         page.await("#iso-list", "on a, b, c");
         page.photograph("week-uploaded");
         page.proveAccessible("week-isos");

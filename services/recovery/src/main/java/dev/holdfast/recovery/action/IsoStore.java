@@ -2,8 +2,10 @@ package dev.holdfast.recovery.action;
 
 import dev.holdfast.core.guest.ByteSizeText;
 import dev.holdfast.core.plan.IsoImage;
+import dev.holdfast.host.file.AtomicFile;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.messaging.security.Sha256;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -11,17 +13,25 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The folder of a node's ISO images. A file gets its name only when it is whole and on the disk, and is never replaced. */
 public final class IsoStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IsoStore.class);
 
     /** The log may be on the same disk, and its writes must not wait behind gigabytes. */
     private static final long SYNC_EVERY = 8L << 20;
@@ -78,18 +88,51 @@ public final class IsoStore {
         Path draft = Files.createTempFile(folder, draftPrefix, ".part");
         try {
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-            fill(draft, bytes, content);
+            MessageDigest digest = Sha256.digest();
+            fill(draft, bytes, new DigestInputStream(content, digest));
+            if (Files.notExists(file(name))) {
+                Files.deleteIfExists(checksumFile(name));
+            }
             publish(draft, name);
+            AtomicFile.replace(checksumFile(name), HexFormat.of().formatHex(digest.digest()) + "  " + name + "\n");
         } finally {
             Files.deleteIfExists(draft);
         }
         Durable.sync(folder);
     }
 
+    /** Holds the last piece back if the image differs from its recorded SHA-256, so that no node stores it. */
     void send(String name, long bytes, OutputStream to) throws IOException {
-        try (InputStream content = Files.newInputStream(require(name, bytes))) {
-            content.transferTo(to);
+        MessageDigest digest = Sha256.digest();
+        try (InputStream content = new DigestInputStream(Files.newInputStream(require(name, bytes)), digest)) {
+            byte[] piece = content.readNBytes(1 << 16);
+            for (byte[] next = content.readNBytes(1 << 16); next.length > 0; next = content.readNBytes(1 << 16)) {
+                to.write(piece);
+                piece = next;
+            }
+            verify(name, HexFormat.of().formatHex(digest.digest()));
+            to.write(piece);
         }
+    }
+
+    /** An image that a person or an earlier release has put here may have no checksum. */
+    private void verify(String name, String found) throws IOException {
+        if (Files.notExists(checksumFile(name))) {
+            return;
+        }
+        try (InputStream recorded = Files.newInputStream(checksumFile(name))) {
+            if (!found.equalsIgnoreCase(new String(recorded.readNBytes(found.length()), StandardCharsets.US_ASCII))) {
+                String problem = "%s has the SHA-256 %s, which differs from %s. Delete the image, and upload it again"
+                        .formatted(file(name), found, checksumFile(name));
+                LOG.warn("{}", problem);
+                throw new IOException(problem);
+            }
+        }
+    }
+
+    /** In the format of sha256sum(1). */
+    private Path checksumFile(String name) throws IOException {
+        return file(name).resolveSibling(name + ".sha256");
     }
 
     /** @throws IOException unless it has that image */
@@ -101,6 +144,7 @@ public final class IsoStore {
     }
 
     void delete(String name) throws IOException {
+        Files.deleteIfExists(checksumFile(name));
         if (Files.deleteIfExists(file(name))) {
             Durable.sync(folder);
         }

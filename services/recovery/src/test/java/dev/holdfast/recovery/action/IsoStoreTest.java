@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.plan.IsoImage;
+import dev.holdfast.messaging.security.Sha256;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -70,8 +72,37 @@ class IsoStoreTest {
                 .hasMessageContaining("already");
         assertThatThrownBy(() -> other.requireRoom("debian.iso", 3)).hasMessageContaining("already");
 
-        assertThat(folder.toFile().list()).containsExactly("debian.iso");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("debian.iso", "debian.iso.sha256");
         assertThat(folder.resolve("debian.iso")).hasBinaryContent(CONTENT);
+    }
+
+    @Test
+    void anImageThatDiffersFromItsRecordedChecksumIsNeverSentWhole() throws IOException {
+        byte[] image = new byte[1 << 17];
+        store.store("debian.iso", image.length, new ByteArrayInputStream(image));
+        assertThat(folder.resolve("debian.iso.sha256")).hasContent(Sha256.hex(image) + "  debian.iso");
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        store.send("debian.iso", image.length, sent);
+        assertThat(sent.toByteArray()).isEqualTo(image);
+
+        image[7] = 1;
+        Files.write(folder.resolve("debian.iso"), image);
+        sent.reset();
+
+        assertThatThrownBy(() -> store.send("debian.iso", image.length, sent)).hasMessageContaining("differs");
+        assertThat(sent.size()).isLessThan(image.length);
+        store.delete("debian.iso");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void anImageWithoutAChecksumIsStillSent() throws IOException {
+        Files.write(Files.createDirectories(folder).resolve("own.iso"), CONTENT);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+
+        store.send("own.iso", 3, sent);
+
+        assertThat(sent.toByteArray()).isEqualTo(CONTENT);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.plan.IsoImage;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.host.network.Duplex;
+import dev.holdfast.messaging.security.Sha256;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.terminal.SideChannel;
@@ -13,7 +14,10 @@ import dev.holdfast.view.read.StateReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +48,7 @@ public record IsoTransfers(OperationContext context) {
         if (KnownIso.all(state).stream().anyMatch(iso -> iso.image().name().equals(name))) {
             throw Failure.failed("there is an image " + name + " already. Delete it, or rename your file");
         }
-        return store(KnownIso.keepers(state), name, bytes, content);
+        return store(KnownIso.keepers(state), name, bytes, content, "Try again");
     }
 
     /** From a node that has it to those that lack it. The bytes pass through this computer. */
@@ -65,7 +69,7 @@ public record IsoTransfers(OperationContext context) {
                 public int read(byte[] into, int at, int most) throws IOException {
                     return IsoReceivers.patiently(from, () -> super.read(into, at, most));
                 }
-            });
+            }, "Try again. If it fails again, the image on " + source + " may differ from its SHA-256: see that node's log");
         } catch (IOException unclosed) {
             throw Failure.failed("the connection to " + source + " did not close: " + unclosed.getMessage(), unclosed);
         }
@@ -84,13 +88,15 @@ public record IsoTransfers(OperationContext context) {
         }
     }
 
-    private String store(List<String> targets, String name, long bytes, InputStream content) {
+    private String store(List<String> targets, String name, long bytes, InputStream content, String remedy) {
+        MessageDigest digest = Sha256.digest();
         try (IsoReceivers nodes = new IsoReceivers()) {
             targets.forEach(node -> nodes.add(node, () -> open(node, IsoAction.STORE, name, bytes)));
-            nodes.send(content, bytes, context.progress().copy(name, bytes));
-            return name + " is stored on " + result(nodes, name, true);
+            nodes.send(new DigestInputStream(content, digest), bytes, context.progress().copy(name, bytes));
+            return name + " is stored on " + result(nodes, name, true) + ". Its SHA-256 is "
+                    + HexFormat.of().formatHex(digest.digest());
         } catch (IOException cut) {
-            throw Failure.failed(name + " is not stored: " + cut.getMessage() + ". Try again", cut);
+            throw Failure.failed(name + " is not stored: " + cut.getMessage() + ". " + remedy, cut);
         }
     }
 
