@@ -2,6 +2,7 @@ package dev.holdfast.gateway;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineDisk;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.guest.NodeRules;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.message.OperatorCommand;
@@ -171,7 +172,11 @@ final class ProgramRights {
                     new Privileged("address", "is local to the host, so the probe would ask the host's own services"));
         }
         boolean keepsVolume = before != null && Objects.equals(before.storedAs(), spec.storedAs());
-        return keysOf(GuestSpecText.fields(keepsVolume ? spec.with(GuestSpec::storedAs, null) : spec))
+        boolean keepsUser = before != null
+                && MachineUser.assigned(spec).isPresent()
+                && MachineUser.assigned(spec).equals(MachineUser.assigned(before));
+        GuestSpec asked = keepsUser ? spec.with(GuestSpec::runAs, null) : spec;
+        return keysOf(GuestSpecText.fields(keepsVolume ? asked.with(GuestSpec::storedAs, null) : asked))
                 .findFirst()
                 .map(key -> new Privileged(key, "acts on the host, and a program may not set it"));
     }

@@ -85,6 +85,21 @@ class ProgramRightsTest {
     }
 
     @Test
+    void aProgramKeepsTheUserThatItsMachineWasGivenAndChoosesNone() throws InvalidRequest {
+        String own = VM + ",'user':'250000007'";
+        GuestState known = GuestState.declared(spec(own));
+
+        ProgramRights.check(ADMINISTRATOR, declare(VM), known, NOW);
+        ProgramRights.check(ADMINISTRATOR, declare(own), known, NOW);
+        ProgramRights.check(ADMINISTRATOR, parse("{'request':'RemoveGuest','guest':'web-1'}"), known, NOW);
+
+        assertThat(refusal(ADMINISTRATOR, declare(own), null).field()).isEqualTo("spec.user");
+        assertThat(refusal(ADMINISTRATOR, declare(VM + ",'user':'250000008'"), known)
+                        .field())
+                .isEqualTo("spec.user");
+    }
+
+    @Test
     void aGuestWithAPersonsHookOrInterfaceIsNeitherChangedNorRemoved() throws InvalidRequest {
         ProgramRequest remove = parse("{'request':'RemoveGuest','guest':'web-1'}");
         GuestState withHook = GuestState.declared(spec(WITH_HOOK));

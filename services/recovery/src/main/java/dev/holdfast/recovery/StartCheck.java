@@ -2,6 +2,7 @@ package dev.holdfast.recovery;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
@@ -62,7 +63,7 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
 
     private void requirements() throws Lack {
         try {
-            if (spec.runAs() != null) {
+            if (MachineUser.chosen(spec).isPresent()) {
                 lookups.account(spec.runAs());
             }
             if (spec.machine() == null) {
@@ -114,7 +115,7 @@ record StartCheck(GuestSpec spec, Placeholders values, NodeFacts node, Lookups l
     }
 
     private Optional<String> user() {
-        return spec.runAs() != null && NativeCalls.effectiveUser() != 0
+        return MachineUser.chosen(spec).isPresent() && NativeCalls.effectiveUser() != 0
                 ? Optional.of("does not run as root, so it cannot change to user "
                         + spec.runAs().user())
                 : Optional.empty();

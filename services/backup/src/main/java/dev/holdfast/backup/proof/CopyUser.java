@@ -2,6 +2,7 @@ package dev.holdfast.backup.proof;
 
 import dev.holdfast.backup.Progress;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.AccountLookup;
 import dev.holdfast.host.process.NativeCalls;
@@ -33,8 +34,10 @@ record CopyUser(Account account, String name, boolean shifted) {
 
     static CopyUser of(GuestSpec spec) throws IOException, NotProven {
         boolean root = NativeCalls.effectiveUser() == 0;
-        if (spec.runAs() == null) {
-            long user = root && spec.machine() != null ? MachineProgram.USER : NativeCalls.effectiveUser();
+        if (MachineUser.chosen(spec).isEmpty()) {
+            long user = root && spec.machine() != null
+                    ? MachineUser.assigned(spec).orElse(MachineProgram.USER)
+                    : NativeCalls.effectiveUser();
             return new CopyUser(new Account(user, user, List.of()), System.getProperty("user.name"), root);
         }
         Account account = AccountLookup.of(spec.runAs());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.backup.Proof;
 import dev.holdfast.core.backup.Proof.Verdict;
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.qemu.command.QemuProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,9 +36,10 @@ class MachineProofTest {
     }
 
     @Test
-    void aMachineOnABridgeAnswersAtItsOwnAddress() throws Exception {
+    void aMachineWithItsOwnUserOnABridgeAnswersAtItsOwnAddress() throws Exception {
         Assumptions.assumeTrue(Files.isWritable(Path.of("/dev/net/tun")), "this user cannot open /dev/net/tun");
-        assertProven(machine("memory: 160MiB, network: [{bridge: br0}]", "http"));
+        RunAs assigned = RunAs.builder().set(RunAs::user, "250999999").build();
+        assertProven(machine("memory: 160MiB, network: [{bridge: br0}]", "http").with(GuestSpec::runAs, assigned));
     }
 
     @Test

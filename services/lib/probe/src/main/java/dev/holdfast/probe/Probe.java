@@ -2,6 +2,7 @@ package dev.holdfast.probe;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.guest.Placeholders;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.probe.ProbeResult;
@@ -45,7 +46,8 @@ public final class Probe {
             case ProbeSpec.Sql sql -> new SqlQuestion(values.expand("probe.url", sql.url()), sql.user(),
                     sql.password(), sql.query());
             case ProbeSpec.Command command -> new CommandQuestion(
-                    values.command("probe.command", command.command()), environment(spec, values), spec.runAs());
+                    values.command("probe.command", command.command()), environment(spec, values),
+                    MachineUser.chosen(spec).orElse(null));
             case ProbeSpec.Rdp _ -> new RdpProbe(address, spec.port());
             case ProbeSpec.Agent _ -> () -> ping(new GuestAgent(sockets));
         };

@@ -2,6 +2,7 @@ package dev.holdfast.node.endpoint;
 
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.InvalidGuestSpec;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.guest.Passwords;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RunAs;
@@ -72,7 +73,7 @@ final class Installed {
                 .flatMap(guest -> paths(guest).stream()).distinct().limit(MOST_PATHS).toList());
         Set<String> secretFiles = guests.stream().flatMap(Installed::secretFiles).collect(Collectors.toSet());
         for (GuestSpec guest : guests) {
-            if (guest.runAs() != null) {
+            if (MachineUser.chosen(guest).isPresent()) {
                 line(lines, "user", guest, guest.runAs().user(), users.computeIfAbsent(guest.runAs().toString(), any -> user(guest)));
             }
             for (String path : paths(guest)) {
@@ -91,7 +92,7 @@ final class Installed {
         Map<RunAs, String> users = new HashMap<>();
         for (GuestSpec guest : guests) {
             // Root gives virtual machines an account of their own.
-            boolean reads = guest.runAs() == null
+            boolean reads = MachineUser.chosen(guest).isEmpty()
                     ? guest.machine() == null || nodeUser != 0
                     : users.computeIfAbsent(guest.runAs(), _ -> user(guest)).startsWith(nodeUser + ":");
             if (reads) {

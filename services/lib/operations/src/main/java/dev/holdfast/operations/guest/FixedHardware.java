@@ -9,6 +9,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.qemu.command.MachineProgram;
+import dev.holdfast.view.Failure;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -29,7 +30,7 @@ public final class FixedHardware {
     private FixedHardware() {}
 
     /**
-     * The specification to declare. While the previous release's schemas are in force, only its processor is chosen.
+     * The specification to declare. While the previous release's schemas are in force, only its processor and its user are chosen.
      *
      * @param before of the guest whose data it goes on with; null for none
      */
@@ -40,10 +41,29 @@ public final class FixedHardware {
                 .filter(Objects::nonNull)
                 .toList();
         GuestSpec withCpu = ProcessorChoice.declared(
-                spec, ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)), state, context::say);
+                withUser(context, spec, before, state), ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)), state, context::say);
         GuestSpec fixed =
                 of(state.hasRules(RulesVersion.V4) ? withFastDevices(withCpu, before) : withCpu, before, hosts);
         return fixed.equals(withCpu) || context.operator().canDeclare(fixed) ? fixed : withCpu;
+    }
+
+    private static GuestSpec withUser(OperationContext context, GuestSpec spec, GuestSpec before, ClusterState state) {
+        UserAssignment users = UserAssignment.in(state);
+        users.sharer(spec).ifPresent(other -> context.say(
+                "warning: %s has the same user as %s, so each can reach the other's disks. Give it another number in 'user'"
+                        .formatted(spec.name(), other)));
+        // On a node with 0.4, the folder of the sockets stays with the user of a removed VM of that name.
+        boolean followsRemoved = before == null && spec.machine() != null && users.mayHaveOldNodes();
+        return users.declared(spec, followsRemoved ? removed(context, spec.name(), state) : before);
+    }
+
+    /** Null if no guest of that name is known to have left data. */
+    private static GuestSpec removed(OperationContext context, String guest, ClusterState state) {
+        try {
+            return LeftData.of(guest, state, context.access(), context::journal).map(LeftData.Left::spec).orElse(null);
+        } catch (Failure notInJournal) {
+            return null;
+        }
     }
 
     static GuestSpec of(GuestSpec spec, GuestSpec before, List<MachineHost> hosts) {

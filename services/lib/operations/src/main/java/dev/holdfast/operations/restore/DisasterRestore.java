@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.UserAssignment;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +79,7 @@ public final class DisasterRestore {
             throw Failure.failed("backup %s of %s describes another guest, %s. Choose another with --backup ID"
                     .formatted(backup.shortId(), backup.guest(), saved.name()));
         }
+        saved = UserAssignment.in(state).restored(saved);
         AdaptedSpec fitted = site.fit(
                 new AdaptedSpec(backedUpHere(saved).with(GuestSpec::requestedState, RequestedState.STARTED)),
                 assignments);

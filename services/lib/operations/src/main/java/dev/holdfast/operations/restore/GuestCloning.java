@@ -7,6 +7,7 @@ import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.guest.FirstStart;
+import dev.holdfast.operations.guest.UserAssignment;
 import dev.holdfast.operations.imports.CloudInitOfCopy;
 import dev.holdfast.operations.imports.TargetNode;
 import dev.holdfast.operations.request.KnownGuest;
@@ -42,7 +43,7 @@ public record GuestCloning(OperationContext context, TargetNode node, ProgressLi
                     .formatted(snapshot, String.join(", ", source.nodes())));
         }
         AdaptedSpec copy = new CopySpec(
-                        original.spec(),
+                        UserAssignment.in(state).copied(original.spec()),
                         context.config().reach(),
                         state.guests().values())
                 .named(name, address);

@@ -4,6 +4,7 @@ import dev.holdfast.backup.BackupException;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.operations.guest.UserAssignment;
 import dev.holdfast.operations.imports.CloudInitOfCopy;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public final class RestoreAsNewGuest {
         }
         AdaptedSpec copy = site.fit(
                 new CopySpec(
-                                backup.contents().spec(),
+                                UserAssignment.in(state).copied(backup.contents().spec()),
                                 site.config().reach(),
                                 state.guests().values())
                         .named(name, address),

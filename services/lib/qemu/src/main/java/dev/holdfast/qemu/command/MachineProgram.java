@@ -3,6 +3,8 @@ package dev.holdfast.qemu.command;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineUser;
+import dev.holdfast.core.guest.RunAs;
 import dev.holdfast.host.lookup.Lookups;
 import dev.holdfast.host.network.Tap;
 import dev.holdfast.host.process.Account;
@@ -11,10 +13,13 @@ import dev.holdfast.qemu.monitor.MachineSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -77,6 +82,10 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         }
         if (account != null && NativeCalls.effectiveUser() == 0) {
             disks.own(machine, firmware, account.user(), account.group());
+            // An earlier VM of that name may have had another user.
+            Disks.give(sockets.folder(), account.user(), account.group());
+            closeToOthers(live);
+            closeToOthers(sockets.folder());
         }
         new Likeness(sockets).write(command.devices());
         return new MachineProgram(arguments, account, List.copyOf(taps.values()), missingDiscs);
@@ -96,10 +105,12 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
     }
 
     static Account account(GuestSpec spec, Lookups lookups) throws IOException {
-        if (spec.runAs() == null && NativeCalls.effectiveUser() != 0) {
+        Optional<RunAs> chosen = MachineUser.chosen(spec);
+        if (chosen.isEmpty() && NativeCalls.effectiveUser() != 0) {
             return null;
         }
-        Account plain = spec.runAs() == null ? new Account(USER, USER, List.of()) : lookups.account(spec.runAs());
+        long number = MachineUser.assigned(spec).orElse(USER);
+        Account plain = chosen.isEmpty() ? new Account(number, number, List.of()) : lookups.account(chosen.get());
         List<Long> groups = new ArrayList<>(plain.groups());
         Path kvm = Path.of("/dev/kvm");
         if (spec.machine().accelerator() == MachineSpec.Accelerator.KVM && Files.exists(kvm)) {
@@ -119,6 +130,13 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
             }
         }
         return taps;
+    }
+
+    private static void closeToOthers(Path folder) throws IOException {
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder);
+        if (mode.removeAll(PosixFilePermissions.fromString("------rwx"))) {
+            Files.setPosixFilePermissions(folder, mode);
+        }
     }
 
     /** Sockets of a machine that was killed stay. */
