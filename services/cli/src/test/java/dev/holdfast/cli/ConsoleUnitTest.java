@@ -15,12 +15,12 @@ class ConsoleUnitTest {
     @Test
     void theUnitRunsTheConsoleWithTheOneFolderThatItMayWriteAndAlwaysStartsItAgain() throws IOException {
         List<String> unit = Files.readAllLines(Path.of("../../infra/systemd/holdfast-console.service"));
-        String start = "ExecStart=/usr/bin/holdfast ";
+        String start = "ExecStart=!/usr/bin/holdfast --console-service ";
         String command =
                 unit.stream().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
 
         ParseResult parsed = Holdfast.commandLine()
-                .parseArgs(command.replace(start, "")
+                .parseArgs(command.replace(start, "console ")
                         .replace("$HOLDFAST_CONSOLE_OPTIONS", "--self-signed")
                         .split(" "))
                 .subcommand();

@@ -19,6 +19,7 @@ import dev.holdfast.console.login.LoginMethod;
 import dev.holdfast.console.login.OnePassword;
 import dev.holdfast.console.login.Sessions;
 import dev.holdfast.console.manage.Jobs;
+import dev.holdfast.console.sites.SiteCopies;
 import dev.holdfast.console.sites.Sites;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.read.ClusterAccess;
@@ -90,8 +91,17 @@ public final class Console implements AutoCloseable {
 
     /** Serves the page of all sites. @throws Failure if it cannot listen, or the file cannot be used */
     public static Console ofSites(Path sitesYaml, Options options) {
+        return ofSites(() -> Sites.open(sitesYaml), options);
+    }
+
+    /** The same from copies. */
+    public static Console ofSites(SiteCopies copies, Options options) {
+        return ofSites(() -> Sites.open(copies), options);
+    }
+
+    private static Console ofSites(Supplier<Sites> opening, Options options) {
         return start(options, console -> {
-            Sites sites = Sites.open(sitesYaml);
+            Sites sites = opening.get();
             console.closing.push(sites::close);
             console.serve("sites", console.everybody(Optional.empty()), sites);
         });

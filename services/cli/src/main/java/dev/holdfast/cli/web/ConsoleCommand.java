@@ -3,13 +3,17 @@ package dev.holdfast.cli.web;
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.console.Console;
 import dev.holdfast.console.http.Endpoint;
 import dev.holdfast.console.http.ServerCertificate;
 import dev.holdfast.console.http.StateFolder;
+import dev.holdfast.console.login.FileCopier;
+import dev.holdfast.operations.local.ClusterFile;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +81,13 @@ public final class ConsoleCommand extends Verb implements TopCommand {
                     + " in the cluster's folder, or FILE.state with --sites")
     private Path state;
 
+    /** With these two, the package's unit runs its two processes. See {@link ConsoleCopies}. */
+    @Option(names = "--copy-files-to", paramLabel = "DIR", hidden = true)
+    private Path copyTo;
+
+    @Option(names = "--use-copies-in", paramLabel = "DIR", hidden = true)
+    private Path copiesIn;
+
     @Override
     public Integer call() {
         if ((certificate == null) != (key == null)) {
@@ -86,11 +97,15 @@ public final class ConsoleCommand extends Verb implements TopCommand {
             throw Failure.badInput("--self-signed and --certificate exclude each other. Give one");
         }
         Endpoint endpoint = Endpoint.of(listen, names);
-        Optional<ClusterConfig> cluster = sites == null ? Optional.of(config()) : Optional.empty();
+        if (copyTo != null) {
+            return copyFiles(new ConsoleCopies(copyTo));
+        }
+        if (copiesIn != null) {
+            ConsoleCopies.await(System.in);
+        }
+        Optional<ClusterConfig> cluster = sites == null ? Optional.of(readConfig()) : Optional.empty();
         Console.Options options = options(endpoint);
-        try (Console console = cluster.isPresent()
-                ? Console.ofCluster(this::config, clusterFolder(), options)
-                : Console.ofSites(sites, options)) {
+        try (Console console = open(options)) {
             Runtime.getRuntime().addShutdownHook(new Thread(console::close));
             announce(console, options.certificate().map(ServerCertificate::fingerprint));
             while (true) {
@@ -103,19 +118,69 @@ public final class ConsoleCommand extends Verb implements TopCommand {
         }
     }
 
+    private int copyFiles(ConsoleCopies copies) {
+        FileCopier copier = new FileCopier(stateFolder());
+        try {
+            if (certificate != null) {
+                // Refuses unusable files by the names that the person gave.
+                new ServerCertificate(certificate, key);
+                copies.addCertificate(copier, certificate, key);
+            }
+            if (sites == null) {
+                copies.addCluster(copier, this::config, clusterFolder());
+            } else {
+                copies.addSites(copier, sites);
+            }
+            copies.keepUpdating(
+                    () -> spec().commandLine().getOut().println("ready"),
+                    problem -> spec().commandLine().getErr().println("warning: " + problem));
+        } catch (IOException failed) {
+            throw Failure.failed(ConsoleCopies.describe(failed), failed);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+        return ExitCode.INTERRUPTED;
+    }
+
+    private Optional<ConsoleCopies> copies() {
+        return Optional.ofNullable(copiesIn).map(ConsoleCopies::new);
+    }
+
+    private ClusterConfig readConfig() {
+        return copies().map(copies -> ClusterFile.read(copies.cluster().root())).orElseGet(this::config);
+    }
+
+    private Console open(Console.Options options) {
+        if (sites == null) {
+            ClusterFolder folder = copies().map(ConsoleCopies::cluster).orElseGet(this::clusterFolder);
+            return Console.ofCluster(this::readConfig, folder, options);
+        }
+        return copies().map(copies -> Console.ofSites(copies.sites(), options))
+                .orElseGet(() -> Console.ofSites(sites, options));
+    }
+
+    private Path stateFolder() {
+        return Optional.ofNullable(state)
+                .orElseGet(() -> sites == null ? data().resolve(STATE) : Path.of(sites + ".state"));
+    }
+
+    private ServerCertificate givenCertificate() {
+        return copies().map(copies -> new ServerCertificate(copies.certificate(), copies.key()))
+                .orElseGet(() -> new ServerCertificate(certificate, key));
+    }
+
     private Console.Options options(Endpoint endpoint) {
-        StateFolder folder = new StateFolder(Optional.ofNullable(state)
-                .orElseGet(() -> sites == null ? data().resolve(STATE) : Path.of(sites + ".state")));
+        StateFolder folder = new StateFolder(stateFolder());
         Optional<ServerCertificate> shown = selfSigned
                 ? Optional.of(ServerCertificate.selfSigned(folder, endpoint.names()))
-                : Optional.ofNullable(certificate).map(file -> new ServerCertificate(file, key));
+                : Optional.ofNullable(certificate).map(_ -> givenCertificate());
         return new Console.Options(endpoint, shown, folder);
     }
 
     /** A file that somebody is editing is no reason to stop. */
     private ClusterConfig configOr(ClusterConfig first) {
         try {
-            return config();
+            return readConfig();
         } catch (Failure unreadable) {
             return first;
         }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** As whom the console itself reads: the auditor if the folder has that password, else whoever commands run as. */
+/** As whom the console itself reads: the auditor if the folder has that login, else whoever commands run as. */
 public final class LeastRights {
 
     private LeastRights() {}
@@ -29,11 +29,26 @@ public final class LeastRights {
     /** Empty also if the environment names a user. */
     static Optional<Credentials> auditor(ClusterConfig config, ClusterFolder folder, Map<String, String> environment) {
         Path password = folder.secrets().passwordOf(ClusterSecrets.AUDITOR);
-        boolean isNamed = environment.containsKey("HOLDFAST_USER") || environment.containsKey("HOLDFAST_PASSWORD_FILE");
-        return config.secure() && !isNamed && Files.isReadable(password)
-                ? Optional.of(
-                        new Credentials.NameAndPassword(ClusterSecrets.AUDITOR, password, authority(config, folder)))
+        if (!config.secure() || isNamed(environment)) {
+            return Optional.empty();
+        }
+        if (Files.isReadable(password)) {
+            return Optional.of(
+                    new Credentials.NameAndPassword(ClusterSecrets.AUDITOR, password, authority(config, folder)));
+        }
+        return Files.isReadable(certificate(folder))
+                ? Optional.of(new Credentials.Certificate(certificate(folder), authority(config, folder)))
                 : Optional.empty();
+    }
+
+    static boolean isNamed(Map<String, String> environment) {
+        return environment.containsKey(ClusterAccess.USER_VARIABLE)
+                || environment.containsKey(ClusterAccess.PASSWORD_FILE_VARIABLE);
+    }
+
+    /** The auditor's key and certificate, in a folder that {@link FileCopier} has filled. */
+    static Path certificate(ClusterFolder folder) {
+        return folder.secrets().folder().resolve("console-auditor.pem");
     }
 
     /** The newest file of trusted authorities here. A node keeps its own up to date; that of the cluster may be old. */

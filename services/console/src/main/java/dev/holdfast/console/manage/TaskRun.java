@@ -83,13 +83,16 @@ record TaskRun(OperationContext context, Request form) {
     }
 
     private String importMachine() {
+        boolean onlyChecks = value("mode").equals("Only check");
+        if (!onlyChecks && !writesToANode()) {
+            throw Failure.failed("This console may not write to a node's folder, so it cannot import. As root on a "
+                    + "node, run: holdfast guest import " + value("source") + " --add");
+        }
         ImportAsGuest importing = new ImportAsGuest(Path.of(value("source")), wishes(), context.progress());
         context.say(importing.draft().guest() + ": " + importing.draft().summary());
         importing.draft().leftOut().forEach(each -> context.say("left out: " + each));
         importing.draft().notes().forEach(each -> context.say("note: " + each));
-        return value("mode").equals("Only check")
-                ? "Nothing was changed"
-                : importing.add(context, TargetNode.find(context.data(), null));
+        return onlyChecks ? "Nothing was changed" : importing.add(context, TargetNode.find(context.data(), null));
     }
 
     private Wishes wishes() {

@@ -1,5 +1,7 @@
 package dev.holdfast.console.sites;
 
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.security.ClusterSecrets;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -15,6 +17,12 @@ record Site(String label, Path clusterYaml, String user, Path passwordFile, Zone
 
     static Site broken(String label, String problem) {
         return new Site(label, null, null, null, null, null, problem);
+    }
+
+    /** The same site, with its cluster.yaml and its login in that folder. */
+    Site in(ClusterFolder folder) {
+        String name = user == null && passwordFile != null ? ClusterSecrets.AUDITOR : user;
+        return new Site(label, folder.clusterYaml(), name, null, zone, console, problem);
     }
 
     boolean isBroken() {

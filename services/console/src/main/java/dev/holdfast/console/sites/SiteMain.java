@@ -5,9 +5,9 @@ import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.console.live.LiveCluster;
+import dev.holdfast.console.login.LeastRights;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
-import dev.holdfast.view.read.ClusterAccess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -41,17 +41,17 @@ final class SiteMain {
     private Summary summary() {
         if (live == null) {
             try {
-                config = read();
+                config = read(clusterYaml);
             } catch (Failure unusable) {
                 return Summary.unknown(unusable.getMessage());
             }
             live = LiveCluster.follow(
-                    config, () -> ClusterAccess.to(read(), new ClusterFolder(clusterYaml.getParent())));
+                    config, () -> LeastRights.open(read(clusterYaml), new ClusterFolder(clusterYaml.getParent())));
         }
         return Summary.of(config, live.now());
     }
 
-    private ClusterConfig read() {
+    static ClusterConfig read(Path clusterYaml) {
         try {
             return ConfigFile.readCluster(clusterYaml);
         } catch (InvalidConfig invalid) {

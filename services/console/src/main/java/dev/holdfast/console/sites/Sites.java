@@ -19,8 +19,17 @@ public final class Sites implements AutoCloseable {
      * @throws dev.holdfast.view.Failure if the file as a whole is unusable
      */
     public static Sites open(Path sitesYaml) {
+        return open(SitesFile.read(sitesYaml));
+    }
+
+    /** The same from copies. */
+    public static Sites open(SiteCopies copies) {
+        return open(copies.read());
+    }
+
+    private static Sites open(List<Site> entries) {
         Sites sites = new Sites();
-        for (Site site : SitesFile.read(sitesYaml)) {
+        for (Site site : entries) {
             SiteWatch watch = new SiteWatch(sites.watches.size() + 1, site, System.nanoTime());
             sites.watches.add(watch);
             if (!site.isBroken()) {

@@ -107,7 +107,12 @@ public final class ConfigFile {
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */
     public static void write(Path file, ClusterConfig config) throws IOException {
-        AtomicFile.replace(file, YamlText.compact(fields(config)));
+        AtomicFile.replace(file, text(config));
+    }
+
+    /** The content of cluster.yaml. */
+    public static String text(ClusterConfig config) {
+        return YamlText.compact(fields(config));
     }
 
     /** Writes durably and at once: a reader sees the old file or the new one, never half of one. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The certificates that a node makes itself. It needs no other node for that, so it also comes back after years without power. */
@@ -72,18 +73,34 @@ public final class OwnCertificates {
         if (due.isEmpty()) {
             return false;
         }
-        Authority issuer = Authority.among(Files.readString(secrets.issuer()), secrets.signingKey())
+        Authority issuer = issuer();
+        noteJump(now);
+        for (String name : due) {
+            AtomicFile.replaceSecret(secrets.identity(name), issue(issuer, name, list, now));
+        }
+        return true;
+    }
+
+    /** A new key and certificate of the auditor, PEM; empty while those in that file are good. It writes nothing. */
+    public Optional<String> auditorIfDue(Path identity, Instant now) throws IOException {
+        AccessList list = secrets.accessList();
+        return isDue(identity, Authority.certificate(secrets.issuer()), list, now)
+                ? Optional.of(issue(issuer(), ClusterSecrets.AUDITOR, list, now))
+                : Optional.empty();
+    }
+
+    private Authority issuer() throws IOException {
+        return Authority.among(Files.readString(secrets.issuer()), secrets.signingKey())
                 .orElseThrow(() -> new IOException(secrets.issuer() + " belongs to a different host than " + secrets.signingKey()));
+    }
+
+    private String issue(Authority issuer, String name, AccessList list, Instant now) throws IOException {
+        X509Certificate own = Authority.certificate(secrets.issuer());
         String machine = NodeCertificate.of(own).flatMap(NodeCertificate::machine).orElseThrow();
         // Not from now: a node whose clock is ahead would make certificates that nobody takes yet.
         Instant begin = own.getNotBefore().toInstant();
         Instant end = (now.isAfter(begin) ? now : begin).plus(list.lifetime());
-        noteJump(now);
-        for (String name : due) {
-            AtomicFile.replaceSecret(secrets.identity(name),
-                    issuer.issue(Holder.service(config, node, name, machine), begin, end) + issuer.certificatePem());
-        }
-        return true;
+        return issuer.issue(Holder.service(config, node, name, machine), begin, end) + issuer.certificatePem();
     }
 
     private void noteJump(Instant now) throws IOException {
