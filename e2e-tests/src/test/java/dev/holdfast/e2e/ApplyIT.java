@@ -3,8 +3,10 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.host.process.SearchPath;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.setup.local.Blueprint;
@@ -139,6 +141,7 @@ class ApplyIT {
         Files.writeString(
                 folder.resolve("vm.yaml"), VM.replaceFirst("cloudInit.*\n", "") + "requestedState: stopped\n");
         apply(ExitCode.OK);
+        int user = (int) MachineUser.assigned(guest("vm").spec()).orElseThrow();
         Files.writeString(folder.resolve("vm.yaml"), VM + "requestedState: stopped\n");
         Files.writeString(folder.resolve("vm-user.yaml"), "packages: [nginx]\n");
         assertThat(apply(ExitCode.USAGE)).contains("vm.yaml: cloudInit.userData", "must begin with #cloud-config");
@@ -154,6 +157,10 @@ class ApplyIT {
 
         assertThat(guest("vm").spec().nodes().allowed()).isEmpty();
         Path disc = cluster.processes().folder().node("b").volumes().resolve("vm/live/cloud-init.iso");
+        if (NativeCalls.effectiveUser() == 0) {
+            assertThat(Files.getAttribute(disc.resolveSibling("system.raw"), "unix:uid"))
+                    .isEqualTo(user);
+        }
         assertThat(Command.run(0, folder, List.of("isoinfo", "-R", "-i", disc.toString(), "-x", "/user-data")))
                 .isEqualTo("#cloud-config\npackages: [nginx]\n");
         Files.delete(folder.resolve("images/small.qcow2"));

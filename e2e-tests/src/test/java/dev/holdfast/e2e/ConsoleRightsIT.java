@@ -53,7 +53,12 @@ class ConsoleRightsIT {
                 .allMatch(line -> line.endsWith("0000000000000400"));
         assertThat(run("cd " + COPIES + " && find -type f -printf '%f\\n'").lines())
                 .containsExactlyInAnyOrder(
-                        "cluster.yaml", "authority.pem", "access.json", "auditor.password", "certificate.pem", "key.pem");
+                        "cluster.yaml",
+                        "authority.pem",
+                        "access.json",
+                        "auditor.password",
+                        "certificate.pem",
+                        "key.pem");
         newCertificate("second");
         await("curl -kv https://127.0.0.1/ 2>&1 | grep 'subject: CN *= *second'");
         run("echo renewed > " + SECRETS + "/auditor.password");

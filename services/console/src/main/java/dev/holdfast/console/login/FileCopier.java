@@ -105,7 +105,8 @@ public final class FileCopier {
         Optional<String> node = issuingNode(config, from);
         if (node.isPresent()) {
             Path certificate = LeastRights.certificate(to);
-            Optional<String> renewed = new OwnCertificates(config, node.get(), from.node(node.get()).secrets())
+            Optional<String> renewed = new OwnCertificates(
+                            config, node.get(), from.node(node.get()).secrets())
                     .auditorIfDue(certificate, Instant.now());
             if (renewed.isPresent()) {
                 write(certificate, renewed.get().getBytes(StandardCharsets.UTF_8));

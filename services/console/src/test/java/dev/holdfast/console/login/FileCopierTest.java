@@ -98,7 +98,8 @@ class FileCopierTest {
         Path target = copy.root().resolve("key.pem");
         Files.createSymbolicLink(state.resolve("key.pem"), cluster.secrets().administratorIdentity());
         Files.createSymbolicLink(state.resolve("tls"), cluster.secrets().folder());
-        Path plain = Files.writeString(Files.createDirectory(state.resolve("own")).resolve("key.pem"), "plain");
+        Path plain =
+                Files.writeString(Files.createDirectory(state.resolve("own")).resolve("key.pem"), "plain");
 
         copier.copy(plain, target);
 

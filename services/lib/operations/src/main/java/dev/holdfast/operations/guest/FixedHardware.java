@@ -41,7 +41,10 @@ public final class FixedHardware {
                 .filter(Objects::nonNull)
                 .toList();
         GuestSpec withCpu = ProcessorChoice.declared(
-                withUser(context, spec, before, state), ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)), state, context::say);
+                withUser(context, spec, before, state),
+                ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)),
+                state,
+                context::say);
         GuestSpec fixed =
                 of(state.hasRules(RulesVersion.V4) ? withFastDevices(withCpu, before) : withCpu, before, hosts);
         return fixed.equals(withCpu) || context.operator().canDeclare(fixed) ? fixed : withCpu;
@@ -49,9 +52,10 @@ public final class FixedHardware {
 
     private static GuestSpec withUser(OperationContext context, GuestSpec spec, GuestSpec before, ClusterState state) {
         UserAssignment users = UserAssignment.in(state);
-        users.sharer(spec).ifPresent(other -> context.say(
-                "warning: %s has the same user as %s, so each can reach the other's disks. Give it another number in 'user'"
-                        .formatted(spec.name(), other)));
+        users.sharer(spec)
+                .ifPresent(other -> context.say(
+                        "warning: %s has the same user as %s, so each can reach the other's disks. Give it another number in 'user'"
+                                .formatted(spec.name(), other)));
         // On a node with 0.4, the folder of the sockets stays with the user of a removed VM of that name.
         boolean followsRemoved = before == null && spec.machine() != null && users.mayHaveOldNodes();
         return users.declared(spec, followsRemoved ? removed(context, spec.name(), state) : before);
@@ -60,7 +64,9 @@ public final class FixedHardware {
     /** Null if no guest of that name is known to have left data. */
     private static GuestSpec removed(OperationContext context, String guest, ClusterState state) {
         try {
-            return LeftData.of(guest, state, context.access(), context::journal).map(LeftData.Left::spec).orElse(null);
+            return LeftData.of(guest, state, context.access(), context::journal)
+                    .map(LeftData.Left::spec)
+                    .orElse(null);
         } catch (Failure notInJournal) {
             return null;
         }

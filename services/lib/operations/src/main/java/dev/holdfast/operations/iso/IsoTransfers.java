@@ -64,12 +64,18 @@ public record IsoTransfers(OperationContext context) {
                 .findFirst()
                 .orElseThrow(() -> Failure.failed("no live node has " + image.name()));
         try (Duplex from = open(source, IsoAction.SEND, image.name(), image.bytes())) {
-            return store(iso.lacking(), image.name(), image.bytes(), new FilterInputStream(from.in()) {
-                @Override
-                public int read(byte[] into, int at, int most) throws IOException {
-                    return IsoReceivers.patiently(from, () -> super.read(into, at, most));
-                }
-            }, "Try again. If it fails again, the image on " + source + " may differ from its SHA-256: see that node's log");
+            return store(
+                    iso.lacking(),
+                    image.name(),
+                    image.bytes(),
+                    new FilterInputStream(from.in()) {
+                        @Override
+                        public int read(byte[] into, int at, int most) throws IOException {
+                            return IsoReceivers.patiently(from, () -> super.read(into, at, most));
+                        }
+                    },
+                    "Try again. If it fails again, the image on " + source
+                            + " may differ from its SHA-256: see that node's log");
         } catch (IOException unclosed) {
             throw Failure.failed("the connection to " + source + " did not close: " + unclosed.getMessage(), unclosed);
         }
@@ -92,7 +98,10 @@ public record IsoTransfers(OperationContext context) {
         MessageDigest digest = Sha256.digest();
         try (IsoReceivers nodes = new IsoReceivers()) {
             targets.forEach(node -> nodes.add(node, () -> open(node, IsoAction.STORE, name, bytes)));
-            nodes.send(new DigestInputStream(content, digest), bytes, context.progress().copy(name, bytes));
+            nodes.send(
+                    new DigestInputStream(content, digest),
+                    bytes,
+                    context.progress().copy(name, bytes));
             return name + " is stored on " + result(nodes, name, true) + ". Its SHA-256 is "
                     + HexFormat.of().formatHex(digest.digest());
         } catch (IOException cut) {

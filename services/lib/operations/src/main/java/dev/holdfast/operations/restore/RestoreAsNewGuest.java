@@ -38,7 +38,8 @@ public final class RestoreAsNewGuest {
         }
         AdaptedSpec copy = site.fit(
                 new CopySpec(
-                                UserAssignment.in(state).copied(backup.contents().spec()),
+                                UserAssignment.in(state)
+                                        .copied(backup.contents().spec()),
                                 site.config().reach(),
                                 state.guests().values())
                         .named(name, address),

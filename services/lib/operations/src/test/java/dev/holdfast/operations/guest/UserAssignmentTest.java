@@ -44,9 +44,7 @@ class UserAssignmentTest {
 
     @Test
     void aCopyGetsANumberOfItsOwn() {
-        assertThat(MachineUser.assigned(among(made).copied(made)))
-                .isPresent()
-                .isNotEqualTo(MachineUser.assigned(made));
+        assertThat(MachineUser.assigned(among(made).copied(made))).isPresent().isNotEqualTo(MachineUser.assigned(made));
         assertThat(MachineUser.assigned(among(FILE).copied(FILE))).isPresent();
     }
 

@@ -7,6 +7,7 @@ import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineNetwork;
 import dev.holdfast.core.guest.MachineSpec;
+import dev.holdfast.core.guest.MachineUser;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
 import java.nio.file.Path;
@@ -68,6 +69,9 @@ class RestoreAsNewGuestTest {
 
         assertThat(cluster.fetches).isOne();
         assertThat(result.notes()).anyMatch(note -> note.contains("cloud-init"));
+        assertThat(MachineUser.assigned(cluster.state().guests().get("old").spec()))
+                .as("the copy has a user of its own")
+                .isPresent();
     }
 
     @Test
