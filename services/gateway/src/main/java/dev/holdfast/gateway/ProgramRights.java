@@ -171,14 +171,18 @@ final class ProgramRights {
             return Optional.of(
                     new Privileged("address", "is local to the host, so the probe would ask the host's own services"));
         }
-        boolean keepsVolume = before != null && Objects.equals(before.storedAs(), spec.storedAs());
-        boolean keepsUser = before != null
-                && MachineUser.assigned(spec).isPresent()
-                && MachineUser.assigned(spec).equals(MachineUser.assigned(before));
-        GuestSpec asked = keepsUser ? spec.with(GuestSpec::runAs, null) : spec;
-        return keysOf(GuestSpecText.fields(keepsVolume ? asked.with(GuestSpec::storedAs, null) : asked))
+        return keysOf(GuestSpecText.fields(before == null ? spec : withoutAssigned(spec, before)))
                 .findFirst()
                 .map(key -> new Privileged(key, "acts on the host, and a program may not set it"));
+    }
+
+    /** A program may repeat the storage name and the user that its guest was given. */
+    private static GuestSpec withoutAssigned(GuestSpec spec, GuestSpec before) {
+        boolean keepsVolume = Objects.equals(before.storedAs(), spec.storedAs());
+        boolean keepsUser = MachineUser.assigned(spec).isPresent()
+                && MachineUser.assigned(spec).equals(MachineUser.assigned(before));
+        GuestSpec asked = keepsUser ? spec.with(GuestSpec::runAs, null) : spec;
+        return keepsVolume ? asked.with(GuestSpec::storedAs, null) : asked;
     }
 
     /** The keys that are set and are not harmless. */

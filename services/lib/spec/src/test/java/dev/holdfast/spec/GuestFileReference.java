@@ -30,7 +30,7 @@ final class GuestFileReference {
             - The placeholders are `${guest}`, `${node}`, `${epoch}`, `${volume}`, `${address}`, `${port}`, `${java}` and
               `${holdfast.lib}`. `$${` is a literal `${`.
             - `machine.disks` and `machine.network` are lists. `guest set` counts their entries from 0: `machine.disks.0.size`.
-            - Commands give a new VM without `user` [a number of its own](machines.md#its-user-on-the-host), which a file without that key keeps.
+            - Commands give a new VM without `user` [a number of its own](machines.md#its-user-on-the-host), and keep it from then on.
             - *Takes effect* says when a [change](guests.md#change-a-running-guest) counts for a guest that runs.
             """;
     private static final String COLUMNS = "| key | type | default | takes effect | meaning |\n|---|---|---|---|---|\n";
