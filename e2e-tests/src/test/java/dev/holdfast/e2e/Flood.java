@@ -33,13 +33,27 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Flood implements AutoCloseable {
     /** The head of a TLS record of 16 KiB, and the word by which a mirror's handshake names itself. */
-    private static final byte[] TLS = ("\u0016\u0003\u0001\u003f\u0000" + ControlChannel.TLS_PROTOCOL).getBytes(StandardCharsets.ISO_8859_1);
+    private static final byte[] TLS =
+            ("\u0016\u0003\u0001\u003f\u0000" + ControlChannel.TLS_PROTOCOL).getBytes(StandardCharsets.ISO_8859_1);
 
-    private static final byte[] POST = ("POST /subjects/x HTTP/1.1\r\nHost: x\r\nContent-Length: 400000\r\n\r\n" + "[".repeat(100_000)).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] POST = ("POST /subjects/x HTTP/1.1\r\nHost: x\r\nContent-Length: 400000\r\n\r\n"
+                    + "[".repeat(100_000))
+            .getBytes(StandardCharsets.US_ASCII);
 
     /** The most connections that each port holds. */
     private static final Map<Integer, Integer> LIMITS = Map.of(
-            Ports.REQUESTS, 64, Ports.BROKER, 192, Ports.CONTROLLER, 32, Ports.REPLICATION, 96, Ports.HTTP, 128, Ports.USERS, 48);
+            Ports.REQUESTS,
+            64,
+            Ports.BROKER,
+            192,
+            Ports.CONTROLLER,
+            32,
+            Ports.REPLICATION,
+            96,
+            Ports.HTTP,
+            128,
+            Ports.USERS,
+            48);
 
     private static final int THREADS = 8;
     private static final int TIMEOUT_MILLIS = 20_000;
@@ -56,7 +70,8 @@ final class Flood implements AutoCloseable {
 
     /** One more than that many times the limit of each port. */
     Flood allPorts(int times) {
-        LIMITS.forEach((port, limit) -> repeat(times * limit + 1, () -> connect(port).getOutputStream().write(port == Ports.HTTP ? POST : TLS)));
+        LIMITS.forEach((port, limit) -> repeat(
+                times * limit + 1, () -> connect(port).getOutputStream().write(port == Ports.HTTP ? POST : TLS)));
         return this;
     }
 
@@ -65,14 +80,19 @@ final class Flood implements AutoCloseable {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream pem = Files.newInputStream(authority)) {
-            trusted.setCertificateEntry("authority", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            trusted.setCertificateEntry(
+                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(pem));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(trusted);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
-        repeat(count, () -> new DataOutputStream(tls.getSocketFactory().createSocket(connect(Ports.USERS), address, Ports.USERS, false).getOutputStream())
-                .write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes).array()));
+        repeat(
+                count,
+                () -> new DataOutputStream(tls.getSocketFactory()
+                                .createSocket(connect(Ports.USERS), address, Ports.USERS, false)
+                                .getOutputStream())
+                        .write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes).array()));
         return this;
     }
 
@@ -100,13 +120,14 @@ final class Flood implements AutoCloseable {
 
     private static void repeat(int count, Attempt attempt) {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-            IntStream.range(0, count).forEach(_ -> threads.execute(() -> {
-                try {
-                    attempt.run();
-                } catch (IOException _) {
-                    // The node has closed it, as it should.
-                }
-            }));
+            IntStream.range(0, count)
+                    .forEach(_ -> threads.execute(() -> {
+                        try {
+                            attempt.run();
+                        } catch (IOException _) {
+                            // The node has closed it, as it should.
+                        }
+                    }));
         }
     }
 

@@ -60,7 +60,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FloodIT {
-    private static final DemoGuest MACHINE = DemoGuest.ofKind("vm").orElseThrow().synchronous();
+    private static final DemoGuest MACHINE =
+            DemoGuest.ofKind("vm").orElseThrow().synchronous();
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final List<String> NODES = MachineUnderLoad.NODES;
 
@@ -73,8 +74,10 @@ class FloodIT {
     private static TestCluster start() {
         Optional<String> missing = MACHINE.missing();
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse("") + "; infra/ci/prepare installs it");
-        System.setProperty("holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
-        return TestCluster.with(MACHINE, Duration.ofSeconds(10), Blueprint.of(3, "default").secured(true));
+        System.setProperty(
+                "holdfast.home", Path.of("..").toAbsolutePath().normalize().toString());
+        return TestCluster.with(
+                MACHINE, Duration.ofSeconds(10), Blueprint.of(3, "default").secured(true));
     }
 
     @AfterAll
@@ -106,20 +109,27 @@ class FloodIT {
     @Test
     @Order(2)
     void aReaderCannotStoreGroupsWithoutEnd() throws Exception {
-        Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(new TopicPartition(TopicCatalogue.NODE_HEARTBEATS.name(), 0), new OffsetAndMetadata(0));
+        Map<TopicPartition, OffsetAndMetadata> offsets =
+                Map.of(new TopicPartition(TopicCatalogue.NODE_HEARTBEATS.name(), 0), new OffsetAndMetadata(0));
         try (Admin reader = Admin.create(settings("auditor"))) {
             for (int group = 0; group < 32; group++) {
-                reader.alterConsumerGroupOffsets("auditor-" + group, offsets).all().get();
+                reader.alterConsumerGroupOffsets("auditor-" + group, offsets)
+                        .all()
+                        .get();
             }
             for (int group = 32; group < 320; group++) {
-                assertThatThrownBy(reader.alterConsumerGroupOffsets("auditor-" + group, offsets).all()::get).hasCauseInstanceOf(KafkaException.class);
+                assertThatThrownBy(reader.alterConsumerGroupOffsets("auditor-" + group, offsets)
+                                .all()::get)
+                        .hasCauseInstanceOf(KafkaException.class);
             }
             reader.alterConsumerGroupOffsets("auditor-0", offsets).all().get();
         }
 
         assertThat(cluster.json(0, "security", "groups")).hasSize(32);
-        assertThat(cluster.json(0, "security", "groups", "--remove", "auditor-1")).hasSize(31);
-        assertThat(cluster.holdfast(2, "security", "groups", "--remove", "holdfast-quorum")).contains("no reader has such a group");
+        assertThat(cluster.json(0, "security", "groups", "--remove", "auditor-1"))
+                .hasSize(31);
+        assertThat(cluster.holdfast(2, "security", "groups", "--remove", "holdfast-quorum"))
+                .contains("no reader has such a group");
     }
 
     @Test
@@ -130,7 +140,13 @@ class FloodIT {
         try {
             while (readers.size() < 200) {
                 readers.add(Admin.create(settings("auditor")));
-                readers.getLast().describeCluster().clusterId().toCompletionStage().exceptionally(_ -> "").toCompletableFuture().get();
+                readers.getLast()
+                        .describeCluster()
+                        .clusterId()
+                        .toCompletionStage()
+                        .exceptionally(_ -> "")
+                        .toCompletableFuture()
+                        .get();
             }
             expectServed("a");
         } finally {
@@ -138,8 +154,12 @@ class FloodIT {
         }
         try (Admin reader = Admin.create(settings("auditor"))) {
             for (int topics : List.of(170, 1700)) {
-                List<String> names = IntStream.range(0, topics).mapToObj(number -> number + "x".repeat(200)).toList();
-                assertThatThrownBy(reader.describeTopics(names, new DescribeTopicsOptions().timeoutMs(2000)).allTopicNames()::get).hasCauseInstanceOf(TimeoutException.class);
+                List<String> names = IntStream.range(0, topics)
+                        .mapToObj(number -> number + "x".repeat(200))
+                        .toList();
+                assertThatThrownBy(reader.describeTopics(names, new DescribeTopicsOptions().timeoutMs(2000))
+                                .allTopicNames()::get)
+                        .hasCauseInstanceOf(TimeoutException.class);
             }
         }
 
@@ -150,10 +170,12 @@ class FloodIT {
     @Order(4)
     void aNewPasswordEndsAnOpenSerialLine() throws Exception {
         Operator operator = new Operator(cluster.access(), "tester", "end-to-end test", PATIENCE);
-        try (Duplex line = SideChannel.open(operator, key -> new OperatorCommand.RequestAction(MACHINE.name(), GuestAction.SERIAL, key))) {
+        try (Duplex line = SideChannel.open(
+                operator, key -> new OperatorCommand.RequestAction(MACHINE.name(), GuestAction.SERIAL, key))) {
             line.out().write('\n');
             assertThat(line.in().read()).isNotNegative();
-            Thread viewer = Thread.ofVirtual().start(() -> catchThrowable(() -> line.in().transferTo(OutputStream.nullOutputStream())));
+            Thread viewer = Thread.ofVirtual()
+                    .start(() -> catchThrowable(() -> line.in().transferTo(OutputStream.nullOutputStream())));
             assertThat(viewer.join(Duration.ofSeconds(3))).isFalse();
 
             cluster.holdfast(0, "security", "password", "operator");
@@ -173,12 +195,17 @@ class FloodIT {
         long begun = System.nanoTime();
         try {
             cluster.silenceAndKill(owner);
-            cluster.await("it starts elsewhere", PATIENCE, () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
+            cluster.await(
+                    "it starts elsewhere",
+                    PATIENCE,
+                    () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
         } finally {
             isOver.set(true);
         }
         long millis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
-        System.out.printf("measured: started elsewhere after %d ms, beside %d connections of strangers%n", millis, flooding.get());
+        System.out.printf(
+                "measured: started elsewhere after %d ms, beside %d connections of strangers%n",
+                millis, flooding.get());
 
         cluster.awaitAnsweringElsewhere(owner);
         expectEveryRow("the failover");
@@ -200,29 +227,43 @@ class FloodIT {
     private void expectServed(String node) throws Exception {
         Map<String, Object> settings = settings("operator");
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, config.brokers(List.of(node), Ports.USERS));
-        try (Admin administrator = Admin.create(settings); NodeHttp http = new NodeHttp()) {
+        try (Admin administrator = Admin.create(settings);
+                NodeHttp http = new NodeHttp()) {
             assertThat(administrator.describeCluster().clusterId().get()).isEqualTo(config.clusterId());
-            assertThat(http.get(config.addressOf(node), "/live", PATIENCE).orElseThrow().status()).isEqualTo(200);
+            assertThat(http.get(config.addressOf(node), "/live", PATIENCE)
+                            .orElseThrow()
+                            .status())
+                    .isEqualTo(200);
         }
         cluster.holdfast(0, "replicate", "now", MACHINE.name());
     }
 
     private Map<String, Object> settings(String user) {
-        Map<String, Object> settings = new HashMap<>(new Credentials.NameAndPassword(user, secrets.passwordOf(user), secrets.authority()).settings());
+        Map<String, Object> settings = new HashMap<>(
+                new Credentials.NameAndPassword(user, secrets.passwordOf(user), secrets.authority()).settings());
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, config.brokersForUsers());
         return settings;
     }
 
     private List<ProcessIdentity> processes() {
-        return NODES.stream().map(node -> cluster.processes().node(node).process(NodeProcess.Role.NODE).identity()).toList();
+        return NODES.stream()
+                .map(node -> cluster.processes()
+                        .node(node)
+                        .process(NodeProcess.Role.NODE)
+                        .identity())
+                .toList();
     }
 
     private Mirror beginLoad() {
-        cluster.await("its mirror is in sync", PATIENCE, () -> cluster.guest().flatMap(GuestState::completeMirror).isPresent());
+        cluster.await(
+                "its mirror is in sync",
+                PATIENCE,
+                () -> cluster.guest().flatMap(GuestState::completeMirror).isPresent());
         if (cluster.load() != null) {
             cluster.load().close();
         }
-        cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run" + System.nanoTime()).atMost(20));
+        cluster.beginLoad(MACHINE.load(cluster.machines().guestAddress(), "run" + System.nanoTime())
+                .atMost(20));
         return cluster.guest().orElseThrow().mirror();
     }
 
@@ -230,7 +271,8 @@ class FloodIT {
         expectEveryRow(after);
         assertThat(processes()).isEqualTo(processes);
         assertThat(cluster.guest().orElseThrow().mirror()).isEqualTo(before);
-        assertThat(cluster.state().orElseThrow().nodes().values()).allMatch(node -> node.incarnation().k() == 1);
+        assertThat(cluster.state().orElseThrow().nodes().values())
+                .allMatch(node -> node.incarnation().k() == 1);
         cluster.proveNobodyFencedBut();
     }
 
@@ -238,7 +280,13 @@ class FloodIT {
         int before = cluster.load().rowsAcknowledged();
         cluster.await("it takes rows", PATIENCE, () -> cluster.load().rowsAcknowledged() > before + 1);
         LoadReport report = cluster.load().check(PATIENCE);
-        System.out.printf("measured: %s: %d rows, longest wait %d ms%n", after, report.rowsAcknowledged(), report.longestGap().orElseThrow().length().toMillis());
-        assertThat(List.of(report.rowsLost(), report.rowsCorrupt())).as("%s", report).containsOnly(0);
+        System.out.printf(
+                "measured: %s: %d rows, longest wait %d ms%n",
+                after,
+                report.rowsAcknowledged(),
+                report.longestGap().orElseThrow().length().toMillis());
+        assertThat(List.of(report.rowsLost(), report.rowsCorrupt()))
+                .as("%s", report)
+                .containsOnly(0);
     }
 }

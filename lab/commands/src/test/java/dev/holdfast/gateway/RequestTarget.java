@@ -21,7 +21,8 @@ public final class RequestTarget implements FuzzTarget {
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>();
         for (String type : RequestParser.types()) {
-            seeds.add(("{\"id\": \"1\", \"type\": \"" + type + "\", \"guest\": \"db\", \"why\": \"test\"}").getBytes(StandardCharsets.UTF_8));
+            seeds.add(("{\"id\": \"1\", \"type\": \"" + type + "\", \"guest\": \"db\", \"why\": \"test\"}")
+                    .getBytes(StandardCharsets.UTF_8));
             seeds.add(("{\"type\": \"" + type + "\", \"spec\": " + SPEC + "}").getBytes(StandardCharsets.UTF_8));
         }
         ByteArrayOutputStream login = new ByteArrayOutputStream();

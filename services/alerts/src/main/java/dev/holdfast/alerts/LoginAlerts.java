@@ -42,7 +42,8 @@ public final class LoginAlerts implements AutoCloseable {
                         + "factor must be replaced too."),
         WRONG_PASSWORD(
                 "Many wrong passwords for %1$s",
-                "Within an hour, " + WRONG_PASSWORDS + " requests came with a wrong password for %1$s. If you have just changed that "
+                "Within an hour, " + WRONG_PASSWORDS
+                        + " requests came with a wrong password for %1$s. If you have just changed that "
                         + "password, somebody still uses the old one. logs/node.log names the addresses.");
 
         private final String headline;
@@ -87,12 +88,23 @@ public final class LoginAlerts implements AutoCloseable {
     /** Sends at most one alert an hour for each sign and person, and does not wait for it. */
     public synchronized CompletableFuture<?> raise(Sign sign, String person) {
         forgetEarlierHours();
-        String id = String.join("-", "login", sign.name().toLowerCase(Locale.ROOT), person, node, Long.toString(hour.getEpochSecond()));
+        String id = String.join(
+                "-", "login", sign.name().toLowerCase(Locale.ROOT), person, node, Long.toString(hour.getEpochSecond()));
         if (!raised.add(id) || !AlertMemory.read(memory).alerts().on()) {
             return CompletableFuture.completedFuture(null);
         }
-        String text = sign.text.formatted(person) + "\nTo change the password, run as root on a voter: holdfast security password " + person;
-        return send(new Alert(id, cluster, node, AlertMessage.Kind.TROUBLE, sign.headline.formatted(person), List.of(Alert.subject(Subject.CLUSTER)), text), 1);
+        String text = sign.text.formatted(person)
+                + "\nTo change the password, run as root on a voter: holdfast security password " + person;
+        return send(
+                new Alert(
+                        id,
+                        cluster,
+                        node,
+                        AlertMessage.Kind.TROUBLE,
+                        sign.headline.formatted(person),
+                        List.of(Alert.subject(Subject.CLUSTER)),
+                        text),
+                1);
     }
 
     private void forgetEarlierHours() {
@@ -108,7 +120,8 @@ public final class LoginAlerts implements AutoCloseable {
         return outbox.send(alert).thenAccept(outcome -> {
             LOG.info("alert={} {}", alert.id(), outcome.detail());
             if (outcome.reach() == Outcome.Reach.NONE && attempt < ATTEMPTS && !isClosed) {
-                CompletableFuture.delayedExecutor(BETWEEN_ATTEMPTS.toSeconds(), TimeUnit.SECONDS).execute(() -> send(alert, attempt + 1));
+                CompletableFuture.delayedExecutor(BETWEEN_ATTEMPTS.toSeconds(), TimeUnit.SECONDS)
+                        .execute(() -> send(alert, attempt + 1));
             }
         });
     }

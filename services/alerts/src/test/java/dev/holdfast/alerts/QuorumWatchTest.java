@@ -194,8 +194,12 @@ class QuorumWatchTest {
         now = now.plus(Duration.ofHours(1));
         logins.raise(LoginAlerts.Sign.FACTOR_LOCKED, "night").join();
 
-        assertThat(tried).extracting(Alert::headline).containsExactly(
-                "Many wrong passwords for guessed", "The second factor of night is locked", "The second factor of night is locked");
+        assertThat(tried)
+                .extracting(Alert::headline)
+                .containsExactly(
+                        "Many wrong passwords for guessed",
+                        "The second factor of night is locked",
+                        "The second factor of night is locked");
         assertThat(tried.getLast().text()).contains("holdfast security password night");
     }
 }

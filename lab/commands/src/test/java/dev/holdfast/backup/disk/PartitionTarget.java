@@ -27,7 +27,10 @@ public final class PartitionTarget implements FuzzTarget {
         disk.put(450, (byte) type).putInt(454, 1).putInt(458, 30).putShort(510, (short) 0xaa55);
         disk.put(SECTOR, "EFI PART".getBytes(StandardCharsets.US_ASCII));
         disk.putLong(SECTOR + 72, 2).putInt(SECTOR + 80, 4).putInt(SECTOR + 84, 128);
-        return disk.putLong(2 * SECTOR, 1).putLong(2 * SECTOR + 32, 34).putLong(2 * SECTOR + 40, 35).array();
+        return disk.putLong(2 * SECTOR, 1)
+                .putLong(2 * SECTOR + 32, 34)
+                .putLong(2 * SECTOR + 40, 35)
+                .array();
     }
 
     @Override

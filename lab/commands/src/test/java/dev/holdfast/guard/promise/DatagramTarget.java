@@ -16,7 +16,8 @@ public final class DatagramTarget implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() {
-        return List.of(ByteBuffer.allocate(Datagram.BYTES).put(Long.BYTES, (byte) 1).array());
+        return List.of(
+                ByteBuffer.allocate(Datagram.BYTES).put(Long.BYTES, (byte) 1).array());
     }
 
     @Override

@@ -12,7 +12,9 @@ import org.jspecify.annotations.NullMarked;
 public final class GuardFrameTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
-        return IntStream.range(0, 40).mapToObj(tag -> ByteBuffer.allocate(100).put((byte) tag).array()).toList();
+        return IntStream.range(0, 40)
+                .mapToObj(tag -> ByteBuffer.allocate(100).put((byte) tag).array())
+                .toList();
     }
 
     @Override

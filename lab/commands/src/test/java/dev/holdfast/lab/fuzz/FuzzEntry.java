@@ -1,12 +1,11 @@
 package dev.holdfast.lab.fuzz;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-
-import com.sun.management.ThreadMXBean;
-import java.lang.management.ManagementFactory;
 
 /** What Jazzer calls. It passes each input to every target that the property {@code targets} names. */
 @NullMarked
@@ -14,7 +13,10 @@ public final class FuzzEntry {
     private static final long MOST_BYTES = 64 << 20;
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     private static final Path FOLDER = Path.of(System.getProperty("folder"));
-    private static final List<FuzzTarget> TARGETS = Stream.of(System.getProperty("targets").split(",")).map(FuzzTarget::named).toList();
+    private static final List<FuzzTarget> TARGETS = Stream.of(
+                    System.getProperty("targets").split(","))
+            .map(FuzzTarget::named)
+            .toList();
 
     private FuzzEntry() {}
 

@@ -25,11 +25,21 @@ public interface FuzzTarget {
     void parse(byte[] input, Path folder) throws Exception;
 
     static Stream<FuzzTarget> all() {
-        return Stream.of(new GuardFrameTarget(), new DatagramTarget(), new TransferTarget(), new MirrorTarget(), new ManifestTarget(), new PartitionTarget(), new ImportTarget(), new RequestTarget());
+        return Stream.of(
+                new GuardFrameTarget(),
+                new DatagramTarget(),
+                new TransferTarget(),
+                new MirrorTarget(),
+                new ManifestTarget(),
+                new PartitionTarget(),
+                new ImportTarget(),
+                new RequestTarget());
     }
 
     static FuzzTarget named(String name) {
-        return all().filter(target -> target.getClass().getSimpleName().equals(name)).findFirst().orElseThrow();
+        return all().filter(target -> target.getClass().getSimpleName().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Most parsers read from such a stream. */

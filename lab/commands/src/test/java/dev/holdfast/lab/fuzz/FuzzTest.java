@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NullMarked
 class FuzzTest {
     static Stream<String> names() {
-        return FuzzTarget.all().map(target -> target.getClass().getSimpleName()).filter(name -> name.matches(System.getProperty("target", ".*")));
+        return FuzzTarget.all()
+                .map(target -> target.getClass().getSimpleName())
+                .filter(name -> name.matches(System.getProperty("target", ".*")));
     }
 
     @Test
@@ -75,16 +77,23 @@ class FuzzTest {
 
         Command.Result run = Command.of(command).withErrors().unlimited().run();
 
-        List<String> said = run.output().lines().filter(line -> !line.startsWith("INFO: ") && !line.matches("#\\d+\\s+(NEW|REDUCE|pulse).*")).toList();
-        assertThat(run.succeeded() && !run.output().contains("== Java Exception")).as(String.join("\n", said)).isTrue();
-        String done = said.stream().filter(line -> line.contains("DONE")).findFirst().orElseThrow();
+        List<String> said = run.output()
+                .lines()
+                .filter(line -> !line.startsWith("INFO: ") && !line.matches("#\\d+\\s+(NEW|REDUCE|pulse).*"))
+                .toList();
+        assertThat(run.succeeded() && !run.output().contains("== Java Exception"))
+                .as(String.join("\n", said))
+                .isTrue();
+        String done =
+                said.stream().filter(line -> line.contains("DONE")).findFirst().orElseThrow();
         System.out.println("measured: " + String.join(", ", names) + ": " + done);
     }
 
     /** Jazzer scans every class that it finds before it starts, so it gets only the libraries that the parsers use. */
     private static String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> entry.matches(".*(/target/|jazzer|/jackson-(core|databind|annotations)|snakeyaml|slf4j-api|/avro-1).*"))
+                .filter(entry -> entry.matches(
+                        ".*(/target/|jazzer|/jackson-(core|databind|annotations)|snakeyaml|slf4j-api|/avro-1).*"))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
 /** Hellos, answers, chunks and the head of a ZFS stream. Each input is also tried as the content of a valid frame. */
 @NullMarked
 public final class TransferTarget implements FuzzTarget {
-    private static final Hello HELLO = new Hello("db", 1, "a", new Incarnation(1, 1), "b", new Incarnation(1, 1), "1-1", List.of("1-0"));
+    private static final Hello HELLO =
+            new Hello("db", 1, "a", new Incarnation(1, 1), "b", new Incarnation(1, 1), "1-1", List.of("1-0"));
     private static final int HEAD_BYTES = 2 * Integer.BYTES;
 
     private interface Parser {
@@ -52,7 +53,12 @@ public final class TransferTarget implements FuzzTarget {
     public void parse(byte[] input, Path folder) throws IOException {
         CRC32C checksum = new CRC32C();
         checksum.update(input);
-        byte[] framed = ByteBuffer.allocate(HEAD_BYTES + input.length + Integer.BYTES).put(frame(), 0, Integer.BYTES).putInt(input.length).put(input).putInt((int) checksum.getValue()).array();
+        byte[] framed = ByteBuffer.allocate(HEAD_BYTES + input.length + Integer.BYTES)
+                .put(frame(), 0, Integer.BYTES)
+                .putInt(input.length)
+                .put(input)
+                .putInt((int) checksum.getValue())
+                .array();
         attempt(framed, Wire::readOpening);
         attempt(framed, Wire::readAnswer);
         attempt(input, Wire::readOpening);

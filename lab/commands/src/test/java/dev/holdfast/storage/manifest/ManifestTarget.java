@@ -21,14 +21,21 @@ public final class ManifestTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         Attributes attributes = new Attributes(0644, 1, 1, 1, Map.of("user.a", "b"));
         byte[] hash = Blocks.sha256().digest();
-        List<Entry> plain = List.of(new Entry.Directory("", 0755, 1), new Entry.RegularFile("f", 0644, 1, 1, new BlockHashes(hash)), new Entry.SymbolicLink("l", "f"));
+        List<Entry> plain = List.of(
+                new Entry.Directory("", 0755, 1),
+                new Entry.RegularFile("f", 0644, 1, 1, new BlockHashes(hash)),
+                new Entry.SymbolicLink("l", "f"));
         List<Entry> complete = new ArrayList<>(plain);
-        complete.addAll(List.of(new Entry.HardLink("h", "f"), new Entry.Pipe("p", attributes), new Entry.Image("disk", attributes, 1, 1, new BlockHashes(hash))));
+        complete.addAll(List.of(
+                new Entry.HardLink("h", "f"),
+                new Entry.Pipe("p", attributes),
+                new Entry.Image("disk", attributes, 1, 1, new BlockHashes(hash))));
         return List.of(withoutChecksum(Form.PLAIN, plain), withoutChecksum(Form.COMPLETE, complete));
     }
 
     private static byte[] withoutChecksum(Form form, List<Entry> entries) {
-        Snapshot snapshot = new Snapshot(SnapshotName.derive("db", 1, 1, form, entries), 1, 1, Duration.ZERO, "a", new Incarnation(1, 1));
+        Snapshot snapshot = new Snapshot(
+                SnapshotName.derive("db", 1, 1, form, entries), 1, 1, Duration.ZERO, "a", new Incarnation(1, 1));
         byte[] bytes = ManifestFormat.encode(new Manifest("db", snapshot, form, entries));
         return Arrays.copyOf(bytes, bytes.length - Blocks.HASH);
     }

@@ -17,7 +17,9 @@ public final class MirrorTarget implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() throws IOException {
-        ByteBuffer write = new Change().set(Change.Kind.WRITE, "disk.raw", 4096, 8, FuzzTarget.stream(new byte[8])).encoded();
+        ByteBuffer write = new Change()
+                .set(Change.Kind.WRITE, "disk.raw", 4096, 8, FuzzTarget.stream(new byte[8]))
+                .encoded();
         return List.of(Arrays.copyOf(write.array(), write.limit()));
     }
 

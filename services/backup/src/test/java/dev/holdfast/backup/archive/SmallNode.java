@@ -43,6 +43,7 @@ final class SmallNode {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djdk.net.hosts.file=" + Files.createFile(temp.resolve("hosts")),
+                "-Dnames=" + Integer.getInteger("names", 1),
                 "-cp",
                 System.getProperty("java.class.path"),
                 SmallNode.class.getName(),
@@ -57,6 +58,7 @@ final class SmallNode {
         if (process.waitFor() != 0) {
             throw new AssertionError(String.join("\n", lines));
         }
+        lines.stream().filter(line -> line.startsWith("measured")).forEach(System.out::println);
         return lines.stream()
                 .filter(line -> line.startsWith("="))
                 .map(line -> line.substring(1))
@@ -68,6 +70,9 @@ final class SmallNode {
         VolumeDriver volumes = DirectoryDriver.open(temp.resolve("volumes"));
         volumes.create("db");
         Files.writeString(volumes.livePath("db").resolve("note"), "text");
+        for (int name = 1; name < Integer.getInteger("names"); name++) {
+            Files.writeString(volumes.livePath("db").resolve("mail-" + name), name % 10 == 0 ? "mail " + name : "");
+        }
         ReadableSnapshot replica = volumes.read("db", TestBackups.snapshot(volumes, "db", 1));
         fillHeap();
         RunOptions node = RunOptions.NODE;
@@ -76,8 +81,12 @@ final class SmallNode {
                     .with(new RunOptions(arguments[1], node.silence(), node.retries(), node.grace(), true));
             try {
                 TargetServer.facts(target);
+                long begunNanos = System.nanoTime();
                 new Archive(target, "db", temp.resolve("work"))
                         .make(replica, TestBackups.job(SPEC, null), Progress.NONE);
+                System.out.printf(
+                        "measured: a backup of %s names took %.1f s%n",
+                        System.getProperty("names"), (System.nanoTime() - begunNanos) / 1e9);
                 System.out.println("=made");
             } catch (BackupException failed) {
                 System.out.println("=" + failed.getMessage());

@@ -69,7 +69,7 @@ public final class TestBackups {
                 new Incarnation(1, 1),
                 () -> Duration.ofSeconds(sequence),
                 Pause.NOT_RUNNING,
-                Duration.ofSeconds(30),
+                Duration.ofHours(1),
                 null));
         if (outcome instanceof SnapshotOutcome.Taken taken) {
             return taken.snapshot().id();

@@ -1,7 +1,6 @@
 package dev.holdfast.cli.access;
 
 import dev.holdfast.cli.verb.Verb;
-import picocli.CommandLine.Command;
 import dev.holdfast.operations.security.ClusterCertificates;
 import dev.holdfast.operations.security.ReaderGroups;
 import dev.holdfast.view.ExitCode;
@@ -11,6 +10,7 @@ import dev.holdfast.view.read.ClusterAccess;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists and removes the consumer groups of readers. */
@@ -24,11 +24,15 @@ import picocli.CommandLine.Option;
         footer = {"  ./holdfast security groups", "  ./holdfast security groups --remove auditor-old"})
 @NullMarked
 final class SecurityGroups extends Verb {
-    private static final Listing<ReaderGroups.Group> LISTING = new Listing<ReaderGroups.Group>(group -> Fields.of("group", group.name()).and("inUse", group.isInUse()))
+    private static final Listing<ReaderGroups.Group> LISTING = new Listing<ReaderGroups.Group>(
+                    group -> Fields.of("group", group.name()).and("inUse", group.isInUse()))
             .column("GROUP", ReaderGroups.Group::name)
             .column("IN USE", group -> group.isInUse() ? "yes" : "no");
 
-    @Option(names = "--remove", paramLabel = "GROUP", description = "Remove this group and its offsets. You can give it several times.")
+    @Option(
+            names = "--remove",
+            paramLabel = "GROUP",
+            description = "Remove this group and its offsets. You can give it several times.")
     private List<String> remove = new ArrayList<>();
 
     @Override

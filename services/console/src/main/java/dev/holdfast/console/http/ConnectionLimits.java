@@ -52,7 +52,9 @@ final class ConnectionLimits implements NettyServerCustomizer {
     }
 
     private void limit(Channel connection) {
-        String address = connection.remoteAddress() instanceof InetSocketAddress from ? from.getAddress().getHostAddress() : "";
+        String address = connection.remoteAddress() instanceof InetSocketAddress from
+                ? from.getAddress().getHostAddress()
+                : "";
         ConnectionPlaces.Place place = connections.take(address, connection::close);
         connection.closeFuture().addListener(_ -> place.close());
         String codec = ChannelPipelineCustomizer.HANDLER_HTTP_SERVER_CODEC;

@@ -52,7 +52,8 @@ public final class Attempts {
         try {
             pause.take(reserve(key));
             try {
-                if (count(client, 1) > MOST_OF_ONE_ADDRESS || !checks.tryAcquire(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+                if (count(client, 1) > MOST_OF_ONE_ADDRESS
+                        || !checks.tryAcquire(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
                     throw tooMany();
                 }
                 return checked(key, check);

@@ -392,7 +392,9 @@ class ServerTest {
             send(open.getLast(), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
             Client.readUntil(open.getLast(), "303");
-            assertThat(open.getFirst().getInputStream().readAllBytes()).asString().doesNotContain("HTTP/1.1");
+            assertThat(open.getFirst().getInputStream().readAllBytes())
+                    .asString()
+                    .doesNotContain("HTTP/1.1");
         } finally {
             for (Socket socket : open) {
                 socket.close();

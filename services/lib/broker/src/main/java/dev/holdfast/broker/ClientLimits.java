@@ -78,14 +78,17 @@ final class ClientLimits {
     /** Of all requests above {@link #READER_BYTES} that one network thread has begun to read from clients. */
     private static final int PARTIAL_BYTES = 2 << 20;
 
-    private static final Set<String> TRUSTED = Stream.of(ServiceName.values()).map(String::valueOf).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> TRUSTED =
+            Stream.of(ServiceName.values()).map(String::valueOf).collect(Collectors.toUnmodifiableSet());
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-    private final Thread thread = Thread.ofPlatform().daemon().name("client-limits").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("client-limits").unstarted(this::run);
     private long warnedNanos = System.nanoTime() - BETWEEN_WARNINGS.toNanos();
 
     static void configure(Properties properties) {
-        LISTENERS.forEach((name, places) -> properties.setProperty("listener.name." + name.toLowerCase(Locale.ROOT) + ".max.connections", Integer.toString(places.all())));
+        LISTENERS.forEach((name, places) -> properties.setProperty(
+                "listener.name." + name.toLowerCase(Locale.ROOT) + ".max.connections", Integer.toString(places.all())));
         properties.setProperty("sasl.server.max.receive.size", Integer.toString(SASL_BYTES));
     }
 
@@ -145,7 +148,11 @@ final class ClientLimits {
         /** Empty before its login. */
         String accountOf(KafkaChannel channel) {
             try {
-                return Objects.requireNonNullElse(accounts.computeIfAbsent(channel, _ -> channel.ready() ? channel.principal().getName() : null), "");
+                return Objects.requireNonNullElse(
+                        accounts.computeIfAbsent(
+                                channel,
+                                _ -> channel.ready() ? channel.principal().getName() : null),
+                        "");
             } catch (RuntimeException _) {
                 // It is closing, or has just begun to show its password again.
                 return "";
@@ -158,12 +165,17 @@ final class ClientLimits {
             Map<String, Deque<SelectionKey>> byAddress = new LinkedHashMap<>();
             Map<String, Deque<SelectionKey>> byAccount = new LinkedHashMap<>();
             for (SelectionKey key : open) {
-                if (key.attachment() instanceof KafkaChannel channel && !socketOf(key).isInputShutdown()) {
+                if (key.attachment() instanceof KafkaChannel channel
+                        && !socketOf(key).isInputShutdown()) {
                     String account = accountOf(channel);
                     if (account.isEmpty()) {
-                        byAddress.computeIfAbsent(String.valueOf(channel.socketAddress()), _ -> new ArrayDeque<>()).addLast(key);
+                        byAddress
+                                .computeIfAbsent(String.valueOf(channel.socketAddress()), _ -> new ArrayDeque<>())
+                                .addLast(key);
                     } else if (!TRUSTED.contains(account)) {
-                        byAccount.computeIfAbsent(account, _ -> new ArrayDeque<>()).addFirst(key);
+                        byAccount
+                                .computeIfAbsent(account, _ -> new ArrayDeque<>())
+                                .addFirst(key);
                     }
                 }
             }
@@ -174,13 +186,21 @@ final class ClientLimits {
         /** Closes the first connection of the holder that has the most, until all are within both limits. */
         private void trim(Map<String, Deque<SelectionKey>> holders, int most, int mostOfOne, String kind) {
             for (int count = holders.values().stream().mapToInt(Deque::size).sum(); count > 0; count--) {
-                Map.Entry<String, Deque<SelectionKey>> largest = Collections.max(holders.entrySet(), Comparator.comparingInt(each -> each.getValue().size()));
+                Map.Entry<String, Deque<SelectionKey>> largest = Collections.max(
+                        holders.entrySet(),
+                        Comparator.comparingInt(each -> each.getValue().size()));
                 if (count <= most && largest.getValue().size() <= mostOfOne) {
                     return;
                 }
                 if (System.nanoTime() - warnedNanos > BETWEEN_WARNINGS.toNanos()) {
                     warnedNanos = System.nanoTime();
-                    LOG.warn("Closing connections of {}: the listener {} takes {} connections {}, and {} of each", largest.getKey(), name, most, kind, mostOfOne);
+                    LOG.warn(
+                            "Closing connections of {}: the listener {} takes {} connections {}, and {} of each",
+                            largest.getKey(),
+                            name,
+                            most,
+                            kind,
+                            mostOfOne);
                 }
                 end(largest.getValue().removeFirst());
             }
@@ -221,7 +241,9 @@ final class ClientLimits {
             long partial = 0;
             String caller = "";
             for (SelectionKey key : selector.keys()) {
-                if (key.attachment() instanceof KafkaChannel channel && channel.currentReceive() instanceof NetworkReceive request && request.requiredMemoryAmountKnown()) {
+                if (key.attachment() instanceof KafkaChannel channel
+                        && channel.currentReceive() instanceof NetworkReceive request
+                        && request.requiredMemoryAmountKnown()) {
                     String account = listener.accountOf(channel);
                     if (!request.memoryAllocated()) {
                         caller = account;
@@ -232,7 +254,11 @@ final class ClientLimits {
             }
             boolean writes = caller.equals(ClusterSecrets.OPERATOR) || caller.startsWith(Program.PRINCIPAL_PREFIX);
             if (!TRUSTED.contains(caller) && (!writes || bytes > WRITER_BYTES || partial > PARTIAL_BYTES)) {
-                throw new InvalidReceiveException("'" + caller + "' has sent a request of " + bytes + " bytes. The limit is " + (writes ? WRITER_BYTES + ", and " + PARTIAL_BYTES + " for all that are under way" : READER_BYTES));
+                throw new InvalidReceiveException(
+                        "'" + caller + "' has sent a request of " + bytes + " bytes. The limit is "
+                                + (writes
+                                        ? WRITER_BYTES + ", and " + PARTIAL_BYTES + " for all that are under way"
+                                        : READER_BYTES));
             }
         }
 

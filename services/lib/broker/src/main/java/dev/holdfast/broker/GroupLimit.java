@@ -9,9 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -43,8 +40,8 @@ final class GroupLimit {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupLimit.class);
     private static final String PREFIX = "auditor-";
-    private static final Duration LISTED_WITHIN = Duration.ofMillis(500);
-    private static final Duration LIST_LASTS = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_LISTS = Duration.ofSeconds(1);
+    private static final Duration LIST_LASTS = Duration.ofSeconds(10);
     /** A group that was admitted may not be listed yet. */
     private static final Duration APPEARS_WITHIN = Duration.ofSeconds(5);
 
@@ -52,12 +49,16 @@ final class GroupLimit {
 
     private final Map<String, Admitted> groups = new HashMap<>();
     private long listedNanos = System.nanoTime() - 2 * LIST_LASTS.toNanos();
+    private long askedNanos = listedNanos;
     private @Nullable GroupCoordinator wrapped;
 
     /** Kafka's coordinator with this limit; null while there is none. */
     synchronized @Nullable GroupCoordinator around(@Nullable GroupCoordinator kafka) {
         if (wrapped == null && kafka != null) {
-            wrapped = (GroupCoordinator) Proxy.newProxyInstance(GroupCoordinator.class.getClassLoader(), new Class<?>[] {GroupCoordinator.class}, (_, method, arguments) -> call(kafka, method, arguments));
+            wrapped = (GroupCoordinator) Proxy.newProxyInstance(
+                    GroupCoordinator.class.getClassLoader(),
+                    new Class<?>[] {GroupCoordinator.class},
+                    (_, method, arguments) -> call(kafka, method, arguments));
         }
         return wrapped;
     }
@@ -65,7 +66,8 @@ final class GroupLimit {
     private Object call(GroupCoordinator kafka, Method method, Object @Nullable [] arguments) throws Throwable {
         if (arguments != null && arguments.length > 1 && arguments[0] instanceof AuthorizableRequestContext context) {
             String group = groupMadeBy(arguments);
-            Optional<? extends Throwable> refusal = group.startsWith(PREFIX) ? refusal(kafka, context, group) : Optional.empty();
+            Optional<? extends Throwable> refusal =
+                    group.startsWith(PREFIX) ? refusal(kafka, context, group) : Optional.empty();
             if (refusal.isPresent()) {
                 return CompletableFuture.failedFuture(refusal.get());
             }
@@ -91,18 +93,27 @@ final class GroupLimit {
         };
     }
 
+    /** Never waits: it runs on one of the two threads that handle all requests. A client repeats what finds the list too old. */
     private Optional<? extends Throwable> refusal(GroupCoordinator kafka, AuthorizableRequestContext context, String group) {
         synchronized (groups) {
-            if (System.nanoTime() - listedNanos > LIST_LASTS.toNanos() && !list(kafka, context)) {
-                return Optional.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.exception());
+            long now = System.nanoTime();
+            if (now - askedNanos > BETWEEN_LISTS.toNanos()) {
+                askedNanos = now;
+                kafka.listGroups(context, new ListGroupsRequestData()).thenAcceptAsync(this::take, Thread::startVirtualThread);
             }
             if (groups.containsKey(group)) {
                 return Optional.empty();
             }
+            if (now - listedNanos > LIST_LASTS.toNanos()) {
+                return Optional.of(Errors.COORDINATOR_LOAD_IN_PROGRESS.exception());
+            }
             String account = context.principal().getName();
-            long own = groups.values().stream().filter(each -> each.account().equals(account)).count();
+            long own = groups.values().stream()
+                    .filter(each -> each.account().equals(account))
+                    .count();
             if (groups.size() >= MOST_GROUPS || own >= MOST_OF_ONE_ACCOUNT) {
-                String reason = "Readers may have " + MOST_GROUPS + " consumer groups, and one account " + MOST_OF_ONE_ACCOUNT + ". Use an existing group, or remove one with: holdfast security groups";
+                String reason = "Readers may have " + MOST_GROUPS + " consumer groups, and one account "
+                        + MOST_OF_ONE_ACCOUNT + ". Use an existing group, or remove one with: holdfast security groups";
                 LOG.debug("{} may not make a group: {}", account, reason);
                 return Optional.of(new PolicyViolationException(reason));
             }
@@ -111,23 +122,15 @@ final class GroupLimit {
         }
     }
 
-    /** False while the coordinator does not answer. */
-    private boolean list(GroupCoordinator kafka, AuthorizableRequestContext context) {
-        try {
-            ListGroupsResponseData answer = kafka.listGroups(context, new ListGroupsRequestData()).get(LISTED_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-            if (answer.errorCode() != Errors.NONE.code()) {
-                return false;
-            }
-            Set<String> listed = answer.groups().stream().map(ListGroupsResponseData.ListedGroup::groupId).filter(name -> name.startsWith(PREFIX)).collect(Collectors.toSet());
+    private void take(ListGroupsResponseData answer) {
+        if (answer.errorCode() != Errors.NONE.code()) {
+            return;
+        }
+        Set<String> listed = answer.groups().stream().map(ListGroupsResponseData.ListedGroup::groupId).filter(name -> name.startsWith(PREFIX)).collect(Collectors.toSet());
+        synchronized (groups) {
             listedNanos = System.nanoTime();
             groups.entrySet().removeIf(each -> !listed.contains(each.getKey()) && listedNanos - each.getValue().nanos() > APPEARS_WITHIN.toNanos());
             listed.forEach(name -> groups.putIfAbsent(name, new Admitted("", listedNanos)));
-            return true;
-        } catch (ExecutionException | TimeoutException _) {
-            return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

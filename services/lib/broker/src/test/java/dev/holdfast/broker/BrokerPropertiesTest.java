@@ -88,10 +88,12 @@ class BrokerPropertiesTest {
     void strangersAndClientsOnAllListenersHoldLessThanAQuarterOfTheHeap() {
         long tlsBuffers = 3 * 17 * 1024;
         long held = ClientLimits.LISTENERS.values().stream()
-                .mapToLong(places -> places.unproven() * (tlsBuffers + ClientLimits.SASL_BYTES) + places.clients() * (tlsBuffers + ClientLimits.READER_BYTES))
+                .mapToLong(places -> places.unproven() * (tlsBuffers + ClientLimits.SASL_BYTES)
+                        + places.clients() * (tlsBuffers + ClientLimits.READER_BYTES))
                 .sum();
 
         assertThat(held).isLessThan((256L << 20) / 4);
-        assertThat(ClientLimits.LISTENERS.values()).allMatch(places -> places.unproven() + places.clients() < places.all());
+        assertThat(ClientLimits.LISTENERS.values())
+                .allMatch(places -> places.unproven() + places.clients() < places.all());
     }
 }

@@ -16,18 +16,24 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Asks one guest once whether it answers. */
 public final class Probe {
 
+    static final ProbeResult TOO_LARGE =
+            new ProbeResult.Refusing("the answer does not fit into the probe's memory. Check probe.url and probe.query");
+    private static final AtomicLong NUMBERS = new AtomicLong();
+
     private final Callable<?> question;
     private final Duration timeout;
     private final Deadline deadline;
-    private final String guest;
+    /** Of this probe alone: a call that is stuck must not hold up the next run of its guest. */
+    private final String name;
     private boolean isInNode;
 
     private Probe(String guest, Callable<?> question, Duration timeout) {
-        this.guest = guest;
+        this.name = guest + "-" + NUMBERS.incrementAndGet();
         this.question = question;
         this.timeout = timeout;
         this.deadline = new Deadline("probe-" + guest);
@@ -85,7 +91,7 @@ public final class Probe {
      * @throws InterruptedException if the caller was interrupted while it waited
      */
     public ProbeResult ask() throws InterruptedException {
-        return isInNode && question instanceof SqlQuestion sql ? SqlProcess.ask(guest, sql, timeout) : ask(deadline, question, timeout);
+        return isInNode && question instanceof SqlQuestion sql ? SqlProcess.ask(name, sql, timeout) : ask(deadline, question, timeout);
     }
 
     static ProbeResult ask(Deadline deadline, Callable<?> question, Duration timeout) throws InterruptedException {
@@ -97,7 +103,7 @@ public final class Probe {
             return new ProbeResult.Failing("no answer within %d ms".formatted(timeout.toMillis()));
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof OutOfMemoryError) {
-                return new ProbeResult.Refusing("the answer does not fit into the probe's memory. Check probe.url and probe.query");
+                return TOO_LARGE;
             }
             String reason = oneLine(failed.getCause());
             return failed.getCause() instanceof Refused ? new ProbeResult.Refusing(reason) : new ProbeResult.Failing(reason);

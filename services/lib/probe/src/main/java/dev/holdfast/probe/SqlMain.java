@@ -11,21 +11,23 @@ import java.io.IOException;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.SequencedMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The other end of {@link SqlProcess}. It ends with its input. An answer that is too large for its heap fails only that one probe. */
 @NullMarked
 public final class SqlMain {
+    private static final int MOST_PROBES = 1000;
+
     private SqlMain() {}
 
-    record Question(long number, String guest, SqlQuestion sql, Duration timeout) {
+    record Question(long number, String probe, SqlQuestion sql, Duration timeout) {
         void write(DataOutputStream out) throws IOException {
             out.writeLong(number);
-            out.writeUTF(guest);
+            out.writeUTF(probe);
             out.writeUTF(sql.url());
             for (String optional : Arrays.asList(sql.user(), sql.password())) {
                 out.writeBoolean(optional != null);
@@ -37,7 +39,11 @@ public final class SqlMain {
         }
 
         static Question read(DataInputStream in) throws IOException {
-            return new Question(in.readLong(), in.readUTF(), new SqlQuestion(in.readUTF(), optional(in), optional(in), in.readUTF()), Duration.ofNanos(in.readLong()));
+            return new Question(
+                    in.readLong(),
+                    in.readUTF(),
+                    new SqlQuestion(in.readUTF(), optional(in), optional(in), in.readUTF()),
+                    Duration.ofNanos(in.readLong()));
         }
 
         private static @Nullable String optional(DataInputStream in) throws IOException {
@@ -61,25 +67,32 @@ public final class SqlMain {
         static Answer read(DataInputStream in) throws IOException {
             long number = in.readLong();
             String text = in.readUTF();
-            return new Answer(number, switch (text.charAt(0)) {
-                case 'a' -> new ProbeResult.Answering(Duration.parse(text.substring(1)));
-                case 'r' -> new ProbeResult.Refusing(text.substring(1));
-                default -> new ProbeResult.Failing(text.substring(1));
-            });
+            return new Answer(
+                    number,
+                    switch (text.charAt(0)) {
+                        case 'a' -> new ProbeResult.Answering(Duration.parse(text.substring(1)));
+                        case 'r' -> new ProbeResult.Refusing(text.substring(1));
+                        default -> new ProbeResult.Failing(text.substring(1));
+                    });
         }
     }
 
     public static void main(String[] arguments) throws IOException {
-        DataOutputStream answers = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+        DataOutputStream answers =
+                new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         System.setOut(System.err);
         DriverManager.getDrivers();
         answers.writeBoolean(true);
         answers.flush();
-        Map<String, Deadline> deadlines = new HashMap<>();
+        SequencedMap<String, Deadline> deadlines = new LinkedHashMap<>();
         try (DataInputStream questions = new DataInputStream(System.in)) {
             while (true) {
                 Question question = Question.read(questions);
-                Deadline deadline = deadlines.computeIfAbsent(question.guest() + " " + question.sql().url(), _ -> new Deadline("probe-" + question.guest()));
+                Deadline deadline = deadlines.computeIfAbsent(question.probe(), Deadline::new);
+                deadlines.putLast(question.probe(), deadline);
+                if (deadlines.size() > MOST_PROBES) {
+                    deadlines.pollFirstEntry();
+                }
                 // Not a virtual one: a driver that computes without end would keep it from its timeout.
                 Thread.ofPlatform().daemon().start(() -> answer(question, deadline, answers));
             }
@@ -90,7 +103,12 @@ public final class SqlMain {
 
     private static void answer(Question question, Deadline deadline, DataOutputStream answers) {
         try {
-            Answer answer = new Answer(question.number(), Probe.ask(deadline, question.sql(), question.timeout()));
+            ProbeResult result = Probe.ask(deadline, question.sql(), question.timeout());
+            if (result.equals(Probe.TOO_LARGE)) {
+                // The answer of another guest may have filled the heap.
+                result = Probe.ask(deadline, question.sql(), question.timeout());
+            }
+            Answer answer = new Answer(question.number(), result);
             synchronized (answers) {
                 answer.write(answers);
             }

@@ -46,29 +46,39 @@ final class SqlProcess {
     private SqlProcess() throws IOException {
         JavaProgram program = JavaProgram.ofThisProcess().withAllJars();
         List<String> command = new ArrayList<>(List.of(
-                program.java().toString(), "-Xms4m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED"));
+                program.java().toString(),
+                "-Xms4m",
+                "-Xmx64m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Xlog:disable",
+                "--enable-native-access=ALL-UNNAMED"));
         // Trust stores and the lookup of names are those of the node.
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.matches("(javax|java|jdk|sun)\\.(net|security)\\..*"))
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(ClassArchive.optionsFor(program.classPath()));
         command.add(SqlMain.class.getName());
-        this.process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        this.process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         this.questions = new DataOutputStream(process.getOutputStream());
         Thread.ofPlatform().daemon().name("sql-answers").start(this::readAnswers);
         Thread.ofVirtual().name("sql-idle").start(this::endWhenIdle);
     }
 
     /** A failure of the process is never taken for the guest's silence. */
-    static ProbeResult ask(String guest, SqlQuestion question, Duration timeout) throws InterruptedException {
+    static ProbeResult ask(String probe, SqlQuestion question, Duration timeout) throws InterruptedException {
         try {
             try {
-                return running().answer(guest, question, timeout);
+                return running().answer(probe, question, timeout);
             } catch (IOException _) {
-                return running().answer(guest, question, timeout);
+                return running().answer(probe, question, timeout);
             }
         } catch (IOException failed) {
-            return new ProbeResult.Refusing(Refused.notAsked("its process for SQL fails: " + failed.getMessage()).getMessage());
+            return new ProbeResult.Refusing(Refused.notAsked("its process for SQL fails: " + failed.getMessage())
+                    .getMessage());
         }
     }
 
@@ -80,14 +90,15 @@ final class SqlProcess {
         return present;
     }
 
-    private ProbeResult answer(String guest, SqlQuestion question, Duration timeout) throws IOException, InterruptedException {
+    private ProbeResult answer(String probe, SqlQuestion question, Duration timeout)
+            throws IOException, InterruptedException {
         long number = NUMBERS.incrementAndGet();
         CompletableFuture<ProbeResult> answer = new CompletableFuture<>();
         open.put(number, answer);
         try {
             await(ready, STARTS_WITHIN);
             synchronized (questions) {
-                new SqlMain.Question(number, guest, question, timeout).write(questions);
+                new SqlMain.Question(number, probe, question, timeout).write(questions);
             }
             return await(answer, timeout.plus(GRACE));
         } catch (IOException failed) {

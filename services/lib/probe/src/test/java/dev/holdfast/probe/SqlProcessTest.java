@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +22,9 @@ class SqlProcessTest {
     @Test
     void aDatabaseThatAnnouncesAGigabyteFailsOnlyItsOwnProbe() throws Exception {
         try (ServerSocket hostile = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> announce(hostile));
-            String url = "jdbc:postgresql://127.0.0.1:" + hostile.getLocalPort() + "/db?sslmode=disable&gssEncMode=disable";
+            Thread.ofVirtual().start(() -> IntStream.range(0, 2).forEach(_ -> announce(hostile)));
+            String url =
+                    "jdbc:postgresql://127.0.0.1:" + hostile.getLocalPort() + "/db?sslmode=disable&gssEncMode=disable";
 
             ProbeResult result = SqlProcess.ask("hostile", new SqlQuestion(url, "user", null, "SELECT 1"), TIMEOUT);
 
@@ -34,8 +36,10 @@ class SqlProcessTest {
     @Test
     void theEndOfTheProcessIsNoSilenceOfAGuest() throws InterruptedException {
         SqlProcess.ask("sound", SOUND, TIMEOUT);
-        List<ProcessHandle> processes = ProcessHandle.current().children()
-                .filter(child -> child.info().arguments().isEmpty() || child.info().commandLine().orElse("").contains("-Xms4m"))
+        List<ProcessHandle> processes = ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().arguments().isEmpty()
+                        || child.info().commandLine().orElse("").contains("-Xms4m"))
                 .toList();
         assertThat(processes).isNotEmpty();
         processes.forEach(ProcessHandle::destroyForcibly);
@@ -46,7 +50,14 @@ class SqlProcessTest {
     /** PostgreSQL's AuthenticationOk, and then the head of a notice. */
     private static void announce(ServerSocket server) {
         try (Socket probe = server.accept()) {
-            probe.getOutputStream().write(ByteBuffer.allocate(14).put((byte) 'R').putInt(8).putInt(0).put((byte) 'N').putInt(1 << 30).array());
+            probe.getOutputStream()
+                    .write(ByteBuffer.allocate(14)
+                            .put((byte) 'R')
+                            .putInt(8)
+                            .putInt(0)
+                            .put((byte) 'N')
+                            .putInt(1 << 30)
+                            .array());
             byte[] mebibyte = new byte[1 << 20];
             for (int sent = 0; sent < 1024; sent++) {
                 probe.getOutputStream().write(mebibyte);

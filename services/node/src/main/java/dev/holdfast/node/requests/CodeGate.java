@@ -54,7 +54,13 @@ final class CodeGate {
         Map<String, VoterFactors> with(Collection<String> voters, List<HeldFactor> factors);
     }
 
-    CodeGate(String node, List<String> others, Exchange exchange, FactorFile file, InstantSource clock, BiConsumer<LoginAlerts.Sign, String> signs) {
+    CodeGate(
+            String node,
+            List<String> others,
+            Exchange exchange,
+            FactorFile file,
+            InstantSource clock,
+            BiConsumer<LoginAlerts.Sign, String> signs) {
         this.signs = signs;
         this.node = node;
         this.others = List.copyOf(others);
@@ -89,7 +95,8 @@ final class CodeGate {
         List<Instant> clocks = Stream.concat(
                         Stream.of(clock.instant()), peers.values().stream().map(VoterFactors::clock))
                 .toList();
-        int recoveryCodes = file.find(id).map(before -> before.use().recoveryCodesLeft()).orElse(0);
+        int recoveryCodes =
+                file.find(id).map(before -> before.use().recoveryCodesLeft()).orElse(0);
         Optional<CodeCheck> checked = file.check(id, code, clocks);
         Optional<HeldFactor> held = file.find(id);
         if (checked.isEmpty() || held.isEmpty()) {

@@ -38,10 +38,14 @@ final class HttpLimits implements NettyServerCustomizer {
         return new NettyServerCustomizer() {
             @Override
             public void onStreamPipelineBuilt() {
-                String address = channel.remoteAddress() instanceof InetSocketAddress from ? from.getAddress().getHostAddress() : "";
+                String address = channel.remoteAddress() instanceof InetSocketAddress from
+                        ? from.getAddress().getHostAddress()
+                        : "";
                 ConnectionPlaces.Place place = connections.take(address, channel::close);
                 channel.closeFuture().addListener(_ -> place.close());
-                channel.pipeline().addAfter(ChannelPipelineCustomizer.HANDLER_HTTP_SERVER_CODEC, null, new LargeMessages(address));
+                channel.pipeline()
+                        .addAfter(
+                                ChannelPipelineCustomizer.HANDLER_HTTP_SERVER_CODEC, null, new LargeMessages(address));
             }
         };
     }
@@ -58,7 +62,9 @@ final class HttpLimits implements NettyServerCustomizer {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            if (message instanceof HttpMessage head && (HttpUtil.isTransferEncodingChunked(head) || HttpUtil.getContentLength(head, 0L) > SMALL_BYTES)) {
+            if (message instanceof HttpMessage head
+                    && (HttpUtil.isTransferEncodingChunked(head)
+                            || HttpUtil.getContentLength(head, 0L) > SMALL_BYTES)) {
                 takePlace(context);
             }
             if (context.channel().isActive()) {
@@ -70,7 +76,8 @@ final class HttpLimits implements NettyServerCustomizer {
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-            int bytes = message instanceof HttpContent content ? content.content().readableBytes() : 0;
+            int bytes =
+                    message instanceof HttpContent content ? content.content().readableBytes() : 0;
             unsentBytes += bytes;
             if (unsentBytes > SMALL_BYTES) {
                 takePlace(context);

@@ -92,7 +92,10 @@ final class NodeOnFolderLog {
                 limit,
                 Bandwidth.UNLIMITED,
                 _ -> Optional.of(GuardedServices.LIFE));
-        Admission admission = Admission.byLog(tls, () -> records.state().epochs(), name -> Optional.ofNullable(records.state().guests().get(name)));
+        Admission admission = Admission.byLog(
+                tls,
+                () -> records.state().epochs(),
+                name -> Optional.ofNullable(records.state().guests().get(name)));
 
         records.read();
         try (GuardedServices services = new GuardedServices(

@@ -30,6 +30,7 @@ public final class ViewerPort implements AutoCloseable {
     private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
     /** As long as a login lasts. */
     private static final Duration LONGEST_VIEW = Duration.ofHours(8);
+
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
     private static final int MOST_VIEWERS = 64;
 
@@ -100,7 +101,8 @@ public final class ViewerPort implements AutoCloseable {
     }
 
     private void serve(Socket plain, ConnectionPlaces.Place place, PinnedTls tls) {
-        try (plain; place) {
+        try (plain;
+                place) {
             Duplex.keepAlive(plain);
             SSLSocket secured;
             try (SocketDeadline _ = new SocketDeadline(plain, HANDSHAKE_WITHIN)) {

@@ -74,7 +74,8 @@ class ViewerPortTest {
                     })
                     .split("[ ,]+");
 
-            assertThatThrownBy(() -> read(Integer.parseInt(place[4]), named, place[6])).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> read(Integer.parseInt(place[4]), named, place[6]))
+                    .isInstanceOf(IOException.class);
             assertThat(version).hasValue(1);
         }
     }
@@ -84,7 +85,10 @@ class ViewerPortTest {
         KeyPair named = PinnedTls.newKey();
         List<Socket> idle = new ArrayList<>();
         try (ViewerPort port = new ViewerPort(new InetSocketAddress(HERE, 0))) {
-            String[] place = port.expect(PinnedTls.pin(named.getPublic()), viewer -> viewer.out().write(42)).split("[ ,]+");
+            String[] place = port.expect(
+                            PinnedTls.pin(named.getPublic()),
+                            viewer -> viewer.out().write(42))
+                    .split("[ ,]+");
             while (idle.size() < 100) {
                 idle.add(new Socket(HERE, Integer.parseInt(place[4])));
             }

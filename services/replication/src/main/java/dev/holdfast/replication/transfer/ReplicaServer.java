@@ -26,6 +26,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
 
     private static final int MAX_CONNECTIONS = 64;
     private static final int MOST_UNPROVEN = 96;
+    private static final Duration FIRST_BYTES_WITHIN = Duration.ofSeconds(1);
     /** The mirror process shakes hands with those, so they cannot be cut from here. The node itself takes any more. */
     private static final int MOST_HANDED_OVER = 40;
     private static final Duration OUT_OF_FILES_PAUSE = Duration.ofMillis(200);
@@ -162,7 +163,7 @@ public final class ReplicaServer implements PipeRoute.Taker, AutoCloseable {
         }
 
         Connection open(Connection arrived) throws IOException {
-            if (arrived instanceof TcpConnection tcp && handOvers.tryAcquire()) {
+            if (arrived instanceof TcpConnection tcp && tcp.peek(FIRST_BYTES_WITHIN).length > 0 && handOvers.tryAcquire()) {
                 isHandedOver = true;
                 Optional<Connection> handed = tunnels.handOver(tcp);
                 if (handed.isPresent()) {

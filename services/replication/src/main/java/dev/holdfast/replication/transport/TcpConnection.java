@@ -17,6 +17,7 @@ public final class TcpConnection implements Connection {
 
     private final Socket socket;
     private InputStream input;
+    private byte[] peeked;
     private final OutputStream output;
 
     private TcpConnection(Socket socket) throws IOException {
@@ -33,6 +34,11 @@ public final class TcpConnection implements Connection {
 
     /** The bytes that arrive first, which stay to be read. None if nothing arrives in time. */
     public byte[] peek(Duration within) throws IOException {
+        peeked = peeked == null ? readFirst(within) : peeked;
+        return peeked;
+    }
+
+    private byte[] readFirst(Duration within) throws IOException {
         byte[] first = new byte[MOST_PEEKED];
         input = new BufferedInputStream(input, MOST_PEEKED);
         input.mark(MOST_PEEKED);

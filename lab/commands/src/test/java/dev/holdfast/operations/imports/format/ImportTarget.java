@@ -36,7 +36,8 @@ public final class ImportTarget implements FuzzTarget {
         DiskFiles disks = new DiskFiles(Map.of(), null, new SearchPath(List.of()));
         attempt(() -> ProxmoxFile.read(file, disks));
         attempt(() -> LibvirtFile.read(file, Xml.parse("vm.xml", text), disks));
-        attempt(() -> OvfFile.read("vm.ovf", Xml.parse("vm.ovf", text), _ -> Optional.of(DiskImage.of(file, ImageFormat.RAW))));
+        attempt(() -> OvfFile.read(
+                "vm.ovf", Xml.parse("vm.ovf", text), _ -> Optional.of(DiskImage.of(file, ImageFormat.RAW))));
         attempt(() -> new OvaFile(file).read());
         for (ImageFormat format : ImageFormat.values()) {
             attempt(() -> ImageHeader.check(DiskImage.of(file, format)));

@@ -15,8 +15,12 @@ record AskedSchema(Schema schema) {
     /** The largest schema has a quarter of these tokens. */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(100).maxTokenCount(50_000).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(100)
+                    .maxTokenCount(50_000)
+                    .build())
             .build());
+
     private static final int LONGEST_REQUEST = 1 << 20;
 
     /** Empty if the request holds no Avro schema. One at a time, because anybody may ask. */

@@ -65,7 +65,11 @@ public final class ConnectionPlaces {
     }
 
     private synchronized Optional<Place> add(Place place) {
-        Optional<Place> loser = count < most ? Optional.empty() : taken.values().stream().max(Comparator.comparingInt(this::excess)).map(Deque::getFirst);
+        Optional<Place> loser = count < most
+                ? Optional.empty()
+                : taken.values().stream()
+                        .max(Comparator.comparingInt(this::excess))
+                        .map(Deque::getFirst);
         loser.ifPresent(this::free);
         taken.computeIfAbsent(place.address, _ -> new ArrayDeque<>()).add(place);
         count++;

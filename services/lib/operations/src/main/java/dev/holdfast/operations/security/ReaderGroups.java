@@ -16,6 +16,7 @@ public final class ReaderGroups {
 
     private final ClusterAccess access;
 
+    /** A group is in use while it has members. */
     public record Group(String name, boolean isInUse) {}
 
     public ReaderGroups(ClusterAccess access) {
@@ -23,7 +24,10 @@ public final class ReaderGroups {
     }
 
     public List<Group> list() {
-        return Attempt.to("list the groups", () -> access.admin().listGroups().all().get()).stream()
+        return Attempt.to(
+                        "list the groups",
+                        () -> access.admin().listGroups().all().get())
+                .stream()
                 .filter(group -> group.groupId().startsWith(PREFIX))
                 .map(group -> new Group(group.groupId(), !group.groupState().equals(Optional.of(GroupState.EMPTY))))
                 .sorted(Comparator.comparing(Group::name))
@@ -35,11 +39,17 @@ public final class ReaderGroups {
         List<Group> all = list();
         for (String name : names) {
             if (!all.contains(new Group(name, false))) {
-                throw Failure.badInput("--remove '" + name + "': " + (all.contains(new Group(name, true))
-                        ? "a client uses this group. Stop that client, or change its password"
-                        : "no reader has such a group. List them with './holdfast security groups'"));
+                throw Failure.badInput("--remove '" + name + "': "
+                        + (all.contains(new Group(name, true))
+                                ? "a client uses this group. Stop that client, or change its password"
+                                : "no reader has such a group. List them with './holdfast security groups'"));
             }
         }
-        Attempt.to("remove the groups", () -> access.admin().deleteConsumerGroups(Set.copyOf(names)).all().get());
+        Attempt.to(
+                "remove the groups",
+                () -> access.admin()
+                        .deleteConsumerGroups(Set.copyOf(names))
+                        .all()
+                        .get());
     }
 }

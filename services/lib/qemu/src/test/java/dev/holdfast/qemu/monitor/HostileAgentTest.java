@@ -37,7 +37,8 @@ class HostileAgentTest {
 
     @ParameterizedTest(name = "{index}: {2}")
     @MethodSource("answers")
-    void anAnswerPastALimitIsAFailure(boolean syncs, String answer, String reason, @TempDir Path run) throws IOException {
+    void anAnswerPastALimitIsAFailure(boolean syncs, String answer, String reason, @TempDir Path run)
+            throws IOException {
         MachineSockets sockets = MachineSockets.of(run, "vm");
         Files.createDirectories(sockets.agent().getParent());
         try (ServerSocketChannel listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -57,7 +58,8 @@ class HostileAgentTest {
                 BufferedReader in = new BufferedReader(Channels.newReader(node, StandardCharsets.UTF_8));
                 String sync = in.readLine();
                 in.readLine();
-                Channels.newOutputStream(node).write(((syncs ? sync + "\n" : "") + answer + "\n").getBytes(StandardCharsets.UTF_8));
+                Channels.newOutputStream(node)
+                        .write(((syncs ? sync + "\n" : "") + answer + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException _) {
                 // The node has heard enough.
             }

@@ -146,9 +146,14 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
             try {
                 int named = LiveInput.named(calls, live, folder);
                 try {
+                    String before = "";
                     for (String name : sorted(named, folder)) {
                         limit.check();
-                        add(named, name, folder.isEmpty() ? name : folder + "/" + name);
+                        // A name that is deleted and made again meanwhile may be listed twice.
+                        if (!name.equals(before)) {
+                            add(named, name, folder.isEmpty() ? name : folder + "/" + name);
+                        }
+                        before = name;
                     }
                 } finally {
                     FileCalls.close(named);

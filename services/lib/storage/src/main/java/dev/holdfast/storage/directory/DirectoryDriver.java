@@ -37,6 +37,7 @@ import dev.holdfast.storage.volume.VolumeName;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,6 +131,8 @@ public final class DirectoryDriver implements VolumeDriver {
             if (problems != null) {
                 throw new IOException("the copy would be without " + problems + ". Run this as the user that runs the node");
             }
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         } finally {
             FileTree.delete(work.folder());
         }

@@ -20,6 +20,7 @@ import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class LivePlace {
         try {
             standBy(snapshot);
             problems = Clone.make(image -> new Standby(layout, volume.images, image), stored, working);
-        } catch (IOException failed) {
+        } catch (IOException | UncheckedIOException failed) {
             // The guest may go on with its live volume, and needs the room.
             if (Files.isDirectory(layout.live())) {
                 volume.standby = "";

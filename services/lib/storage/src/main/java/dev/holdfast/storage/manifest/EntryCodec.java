@@ -30,7 +30,8 @@ public record EntryCodec(Form form) implements Codec<Entry> {
     public boolean staysInMemory(Entry entry) {
         return entry instanceof Entry.RegularFile file
                 && file.hashes().memory() > FEW_HASHES
-                && file.hashes().memory() > file.path().length() + file.attributes().extendedBytes();
+                && file.hashes().memory()
+                        > file.path().length() + file.attributes().extendedBytes();
     }
 
     public static void writeAttributes(DataOutputStream out, Attributes attributes) throws IOException {

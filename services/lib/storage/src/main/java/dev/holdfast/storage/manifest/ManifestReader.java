@@ -52,7 +52,8 @@ public final class ManifestReader {
         } catch (UncheckedIOException disk) {
             throw disk.getCause();
         } catch (EOFException | IllegalArgumentException | ArithmeticException wrong) {
-            throw new InvalidManifest("manifest: " + Objects.requireNonNullElse(wrong.getMessage(), "it ends too early"));
+            throw new InvalidManifest(
+                    "manifest: " + Objects.requireNonNullElse(wrong.getMessage(), "it ends too early"));
         }
     }
 
@@ -84,13 +85,19 @@ public final class ManifestReader {
         DataInputStream in = new DataInputStream(input);
         Manifest head = ManifestFormat.head(in);
         int count = ManifestFormat.count(in);
-        List<Entry> entries = SpillList.over(bytes, input.position(), bytes.length() - Blocks.HASH, count, new EntryCodec(head.form()));
-        return new Manifest(head.guest(), head.snapshot(), head.form(), bytes.length() <= ManifestFormat.IN_MEMORY ? List.copyOf(entries) : entries);
+        List<Entry> entries = SpillList.over(
+                bytes, input.position(), bytes.length() - Blocks.HASH, count, new EntryCodec(head.form()));
+        return new Manifest(
+                head.guest(),
+                head.snapshot(),
+                head.form(),
+                bytes.length() <= ManifestFormat.IN_MEMORY ? List.copyOf(entries) : entries);
     }
 
     private static void requireId(Manifest manifest) throws InvalidManifest {
         Snapshot snapshot = manifest.snapshot();
-        String derived = SnapshotName.derive(manifest.guest(), snapshot.epoch(), snapshot.sequence(), manifest.form(), manifest.entries());
+        String derived = SnapshotName.derive(
+                manifest.guest(), snapshot.epoch(), snapshot.sequence(), manifest.form(), manifest.entries());
         if (!derived.equals(snapshot.id())) {
             throw new InvalidManifest("snapshot id " + snapshot.id() + ": its content gives " + derived);
         }

@@ -1,7 +1,7 @@
 package dev.holdfast.storage.spill;
 
-import java.util.function.LongPredicate;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongPredicate;
 
 /** Finds numbers by a hash, with open addressing. Not for several threads at once. */
 public final class HashIndex {

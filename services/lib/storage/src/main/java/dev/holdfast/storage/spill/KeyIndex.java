@@ -32,7 +32,9 @@ public final class KeyIndex<T> {
         if (key.equals(recentKey) && isPresent.test(recent)) {
             return recent;
         }
-        int found = has(recent + 1, key) ? recent + 1 : (int) table().find(HashIndex.hash(key), index -> has((int) index, key));
+        int found = has(recent + 1, key)
+                ? recent + 1
+                : (int) table().find(HashIndex.hash(key), index -> has((int) index, key));
         if (found >= 0) {
             recent = found;
             recentKey = key;
@@ -41,7 +43,9 @@ public final class KeyIndex<T> {
     }
 
     private boolean has(int index, String key) {
-        return index < items.size() && isPresent.test(index) && keyOf.apply(items.get(index)).equals(key);
+        return index < items.size()
+                && isPresent.test(index)
+                && keyOf.apply(items.get(index)).equals(key);
     }
 
     private HashIndex table() {

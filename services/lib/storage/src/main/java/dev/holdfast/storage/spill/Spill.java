@@ -11,6 +11,7 @@ import java.util.List;
 /** Owns the temporary files of one piece of work. Its lists and maps must not be used after it is closed. */
 public final class Spill implements AutoCloseable {
     private static final ScopedValue<Spill> CURRENT = ScopedValue.newInstance();
+    private static final long LEAST_ROOM = 256 << 20;
 
     private final Path folder;
     private final List<RandomAccessFile> files = new ArrayList<>();
@@ -36,7 +37,11 @@ public final class Spill implements AutoCloseable {
 
     /** Outside {@link #within}, files are in the system's temporary folder until the garbage collector closes them. */
     public static Spill current() {
-        return CURRENT.isBound() ? CURRENT.get() : new Spill(Path.of(System.getProperty("java.io.tmpdir")));
+        return CURRENT.isBound() ? CURRENT.get() : new Spill(systemFolder());
+    }
+
+    private static Path systemFolder() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     /** Not a channel, which an interrupt of one thread would close for all. */
@@ -44,7 +49,9 @@ public final class Spill implements AutoCloseable {
         if (isClosed) {
             throw new IOException("the work on this list has ended");
         }
-        Path name = Files.createTempFile(folder, ".spill", "");
+        // Comparing a volume is the way to free its disk, so that must not need room there.
+        boolean isFull = Files.getFileStore(folder).getUsableSpace() < LEAST_ROOM;
+        Path name = Files.createTempFile(isFull ? systemFolder() : folder, ".spill", "");
         try {
             files.add(new RandomAccessFile(name.toFile(), "rw"));
             return files.getLast();

@@ -44,7 +44,8 @@ public final class SpillList<T> extends AbstractList<T> {
     }
 
     /** The items that those bytes hold between two positions. Each is read once now, and must lie in that range. */
-    public static <T> SpillList<T> over(PagedFile bytes, long from, long to, int count, Codec<T> codec) throws IOException {
+    public static <T> SpillList<T> over(PagedFile bytes, long from, long to, int count, Codec<T> codec)
+            throws IOException {
         SpillList<T> list = new SpillList<>(codec, bytes);
         list.cursor.seek(from);
         while (list.size < count) {

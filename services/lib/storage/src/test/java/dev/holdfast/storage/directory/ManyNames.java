@@ -3,8 +3,10 @@ package dev.holdfast.storage.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.storage.volume.Increment;
+import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.ReceiveOutcome;
 import dev.holdfast.storage.volume.SnapshotOutcome;
+import dev.holdfast.storage.volume.SnapshotRequest;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -41,13 +44,13 @@ final class ManyNames {
         owner.driver.create(Store.GUEST);
         fill();
         done("make the files");
-        StoredSnapshot first = owner.snapshot(1, 1);
+        StoredSnapshot first = snapshot(1).snapshot();
         done("first snapshot");
         send(Optional.empty(), first);
         done("first replica");
         Files.writeString(owner.live().resolve("spool/mail-10"), "changed");
         Files.move(owner.live().resolve("spool/mail-20"), owner.live().resolve("spool/renamed"));
-        SnapshotOutcome.Taken taken = (SnapshotOutcome.Taken) owner.trySnapshot(1, 2);
+        SnapshotOutcome.Taken taken = snapshot(2);
         StoredSnapshot second = taken.snapshot();
         done("next snapshot, with a pause of " + taken.pause().toMillis() + " ms");
         send(Optional.of(first.id()), second);
@@ -61,7 +64,9 @@ final class ManyNames {
         try (Stream<Path> promoted = Files.walk(target.live())) {
             assertThat(promoted.count()).isEqualTo(names + 1);
         }
-        Files.readAllLines(Path.of("/proc/self/status")).stream().filter(line -> line.startsWith("VmHWM")).forEach(System.out::println);
+        Files.readAllLines(Path.of("/proc/self/status")).stream()
+                .filter(line -> line.startsWith("VmHWM"))
+                .forEach(System.out::println);
     }
 
     /** Half of the names are in one folder. One file in ten has data, so that a million fit on a small disk. */
@@ -74,6 +79,22 @@ final class ManyNames {
                 Files.writeString(folder.resolve("mail-" + name), name % 10 == 0 ? "mail " + name : "");
             }
         }
+    }
+
+    /** As of a guest that is stopped, for which the pause has no limit. */
+    private SnapshotOutcome.Taken snapshot(long sequence) {
+        SnapshotOutcome outcome = owner.driver.snapshot(new SnapshotRequest(
+                Store.GUEST,
+                1,
+                sequence,
+                "a",
+                Store.LIFE,
+                () -> Duration.ZERO,
+                Pause.NOT_RUNNING,
+                Duration.ofHours(1),
+                null));
+        assertThat(outcome).isInstanceOf(SnapshotOutcome.Taken.class);
+        return (SnapshotOutcome.Taken) outcome;
     }
 
     private void send(Optional<String> base, StoredSnapshot snapshot) throws IOException {

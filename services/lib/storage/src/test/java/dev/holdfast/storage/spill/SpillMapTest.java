@@ -31,7 +31,8 @@ class SpillMapTest {
                 assertThat(map.put(key, "v" + step)).isEqualTo(before);
             }
             assertThat(map.size()).isEqualTo(expected.size());
-            assertThat(List.copyOf(map.entrySet()).equals(List.copyOf(expected.entrySet()))).isTrue();
+            assertThat(List.copyOf(map.entrySet()).equals(List.copyOf(expected.entrySet())))
+                    .isTrue();
             assertThat(expected.keySet().stream().allMatch(map::containsKey)).isTrue();
             assertThat(map.get("other")).isNull();
             assertThat(folder).isEmptyDirectory();
@@ -41,13 +42,16 @@ class SpillMapTest {
 
     @Test
     void aDiskThatFailsIsAnOrdinaryFailure(@TempDir Path folder) {
-        assertThatThrownBy(() -> Spill.within(folder.resolve("gone"), () -> new SpillList<>(Codec.TEXT).addAll(Collections.nCopies(1000, "x".repeat(4000)))))
+        assertThatThrownBy(() -> Spill.within(
+                        folder.resolve("gone"),
+                        () -> new SpillList<>(Codec.TEXT).addAll(Collections.nCopies(1000, "x".repeat(4000)))))
                 .isInstanceOf(NoSuchFileException.class);
     }
 
     @Test
     void namesComeInOrderFromSeveralRuns(@TempDir Path folder) throws IOException {
-        List<String> names = new Random(2).longs(100_000).mapToObj(Long::toString).toList();
+        List<String> names =
+                new Random(2).longs(100_000).mapToObj(Long::toString).toList();
         List<String> found = new ArrayList<>();
         Spill.within(folder, () -> {
             SortedNames sorted = new SortedNames();

@@ -92,7 +92,7 @@ public final class ImageHeader {
 
     /** See docs/interop/qcow2.txt of QEMU. */
     private void checkQcow2() {
-        ByteBuffer header = ByteBuffer.wrap(head);
+        ByteBuffer header = whole(head, 80);
         int version = header.getInt(4);
         if (version < 2) {
             throw refused("uses qcow version 1. Convert it first: qemu-img convert -f qcow -O qcow2 OLD NEW");
@@ -115,7 +115,7 @@ public final class ImageHeader {
             }
             VmdkText.check(image.file(), new String(head, StandardCharsets.ISO_8859_1), true);
         } else if (begins(VMDK)) {
-            ByteBuffer header = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer header = whole(head, 44).order(ByteOrder.LITTLE_ENDIAN);
             if (header.getLong(12) == 0) {
                 throw refused("holds only a disk descriptor. The data is in another file");
             }
@@ -129,9 +129,17 @@ public final class ImageHeader {
 
     private void checkVhd() {
         byte[] footer = begins(VHD) ? head : footer();
-        if (ByteBuffer.wrap(footer).getInt(60) == DIFFERENCING) {
+        if (whole(footer, 64).getInt(60) == DIFFERENCING) {
             throw refused("holds only the changes since its parent. Merge it in Hyper-V, then import the result");
         }
+    }
+
+    /** @param least up to the last field that is read */
+    private ByteBuffer whole(byte[] header, int least) {
+        if (header.length < least) {
+            throw refused("ends within its header, so it is incomplete. Copy it again");
+        }
+        return ByteBuffer.wrap(header);
     }
 
     /** The last sector of the file, if it is that of a VHD; empty otherwise. */
