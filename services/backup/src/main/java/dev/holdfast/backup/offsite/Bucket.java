@@ -5,15 +5,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.w3c.dom.Element;
 
 /** A copy in an S3 bucket. Its locks are in compliance mode, which no key and no account can lift. */
@@ -42,8 +41,7 @@ final class Bucket implements CopyStore {
     }
 
     @Override
-    public Map<String, List<Stored>> list(String start) throws IOException {
-        List<Stored> all = new ArrayList<>();
+    public void scan(String start, Visitor visitor) throws IOException {
         // Without that encoding, one name with a control character would make the whole list unreadable.
         Map<String, String> query =
                 new HashMap<>(Map.of("versions", "", "encoding-type", "url", "prefix", prefix + start));
@@ -54,12 +52,9 @@ final class Bucket implements CopyStore {
             if (!page.getTagName().equals("ListVersionsResult")) {
                 throw S3Answer.notS3();
             }
-            read(page, all);
-            Layout.requireMemoryFor(all.size());
+            read(page, visitor);
             if (!S3Answer.text(page, "IsTruncated").orElse("").equals("true")) {
-                return all.stream()
-                        .sorted(Comparator.comparing(Stored::at))
-                        .collect(Collectors.groupingBy(Stored::path));
+                return;
             }
             Map<String, String> before = Map.copyOf(query);
             query.put("key-marker", decoded(S3Answer.text(page, "NextKeyMarker").orElseThrow(S3Answer::notS3)));
@@ -72,10 +67,23 @@ final class Bucket implements CopyStore {
         }
     }
 
-    /** The ETag is the MD5 sum, unless the bucket encrypts with a key service. Then the file is sent again. */
+    /** The ETag proves nothing: MinIO lets the writer choose it. */
     @Override
-    public boolean holds(Stored stored, Content content) {
-        return stored.size() == content.size() && content.md5().equalsIgnoreCase(stored.etag());
+    public Optional<String> sha256(Stored stored) throws IOException {
+        Path file = Files.createTempFile("holdfast-copy", null);
+        try {
+            return download(stored, file) ? Optional.of(Content.of(file).sha256()) : Optional.empty();
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Asks the bucket to list the file with that time, as MinIO does for any key. */
+    String putBackdated(String path, Content content, Instant at) throws IOException {
+        Map<String, String> time = Map.of("x-minio-source-mtime", at.toString());
+        return s3.send(new S3Client.Request("PUT", object(path), Map.of(), time, content))
+                .require("store a file")
+                .version();
     }
 
     /** @param lockedUntil null for no lock of its own */
@@ -90,11 +98,12 @@ final class Bucket implements CopyStore {
     }
 
     @Override
-    public void lock(String path, String version, Instant until) throws IOException {
+    public boolean lock(String path, String version, Instant until) throws IOException {
         S3Answer answer = setLock(path, version, until);
-        if (!answer.isGood() && !isLocked(path, version, until)) {
-            answer.require("extend a lock");
-        }
+        return answer.status() != 404
+                && (answer.isGood()
+                        || isLocked(path, version, until)
+                        || answer.require("extend a lock").isGood());
     }
 
     /** A bucket refuses a time before the present lock's end. */
@@ -149,7 +158,7 @@ final class Bucket implements CopyStore {
         s3.close();
     }
 
-    private void read(Element page, List<Stored> all) throws IOException {
+    private void read(Element page, Visitor visitor) throws IOException {
         for (String kind : List.of("Version", "DeleteMarker")) {
             for (Element each : S3Answer.children(page, kind)) {
                 String key = decoded(S3Answer.text(each, "Key").orElse(""));
@@ -157,12 +166,11 @@ final class Bucket implements CopyStore {
                         .filter(digits -> digits.matches("\\d{1,18}"))
                         .orElse("0");
                 if (key.startsWith(prefix) && Layout.has(key.substring(prefix.length()))) {
-                    all.add(new Stored(
+                    visitor.visit(new Stored(
                             key.substring(prefix.length()),
                             S3Answer.text(each, "VersionId").orElse("null"),
                             Long.parseLong(size),
                             time(each, "LastModified"),
-                            S3Answer.text(each, "ETag").orElse("").replace("\"", ""),
                             kind.equals("DeleteMarker")));
                 }
             }

@@ -13,9 +13,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A copy on a disk, or on a folder that another server shares. Nothing locks it. */
@@ -46,22 +45,18 @@ record CopyFolder(Path root) implements CopyStore {
     }
 
     @Override
-    public Map<String, List<Stored>> list(String start) throws IOException {
+    public void scan(String start, Visitor visitor) throws IOException {
         identity();
-        Map<String, List<Stored>> all = new HashMap<>();
-        for (Path top : FileTree.children(root)) {
-            String name = top.getFileName().toString();
-            if (Layout.hasFolder(name) && (name + "/").startsWith(start)) {
-                list(top, all);
+        for (Path top : start.isEmpty() ? FileTree.children(root) : List.of(root.resolve(start))) {
+            if (Layout.hasFolder(root.relativize(top).getName(0).toString()) && Files.exists(top)) {
+                walk(top, visitor);
             }
         }
-        return all;
     }
 
     @Override
-    public boolean holds(Stored stored, Content content) throws IOException {
-        return stored.size() == content.size()
-                && Content.of(root.resolve(stored.path())).sha256().equals(content.sha256());
+    public Optional<String> sha256(Stored stored) throws IOException {
+        return Optional.of(Content.of(root.resolve(stored.path())).sha256());
     }
 
     @Override
@@ -82,7 +77,9 @@ record CopyFolder(Path root) implements CopyStore {
     }
 
     @Override
-    public void lock(String path, String version, Instant until) {}
+    public boolean lock(String path, String version, Instant until) {
+        return true;
+    }
 
     @Override
     public boolean delete(String path, String version) throws IOException {
@@ -106,22 +103,18 @@ record CopyFolder(Path root) implements CopyStore {
     @Override
     public void close() {}
 
-    private void list(Path top, Map<String, List<Stored>> all) throws IOException {
+    private void walk(Path top, Visitor visitor) throws IOException {
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes facts) throws IOException {
                 String path = root.relativize(file).toString();
                 if (facts.isRegularFile() && Layout.has(path)) {
-                    all.put(
+                    visitor.visit(new Stored(
                             path,
-                            List.of(new Stored(
-                                    path,
-                                    VERSION,
-                                    facts.size(),
-                                    facts.lastModifiedTime().toInstant(),
-                                    null,
-                                    false)));
-                    Layout.requireMemoryFor(all.size());
+                            VERSION,
+                            facts.size(),
+                            facts.lastModifiedTime().toInstant(),
+                            false));
                 }
                 return FileVisitResult.CONTINUE;
             }

@@ -62,16 +62,16 @@ record CopyState(long atMillis, Kept manifest, List<Kept> files, Map<String, Lon
     }
 
     /** For a target that remembers nothing: a new and empty one must not take the store for unused, nor a file for thinned. */
-    static CopyState of(Optional<Manifest> newest, Map<String, List<CopyStore.Stored>> listed) {
+    static CopyState of(Optional<Manifest> newest, CopyStore store) throws IOException {
         if (newest.isEmpty()) {
             return new CopyState(0, null, List.of(), Map.of());
         }
         CopyStore.Stored own = newest.get().stored();
+        Map<String, CopyStore.Stored> oldest =
+                Versions.oldest(store, newest.get().files());
         List<Kept> files = newest.get().files().stream()
-                .flatMap(file -> listed.getOrDefault(file.path(), List.of()).stream()
-                        .filter(stored -> !stored.isMarker() && stored.size() == file.size())
-                        .limit(1)
-                        .map(stored -> new Kept(file, stored.version(), 0, false).asLost()))
+                .filter(file -> oldest.containsKey(file.path()))
+                .map(file -> new Kept(file, oldest.get(file.path()).version(), 0, false).asLost())
                 .toList();
         Kept manifest = new Kept(new RepositoryFile(own.path(), own.size(), 0, null), own.version(), 0, false);
         return new CopyState(own.at().toEpochMilli(), manifest, files, Map.of());

@@ -3,6 +3,7 @@ package dev.holdfast.backup.offsite;
 import dev.holdfast.backup.Progress;
 import dev.holdfast.backup.offsite.CopyState.Kept;
 import dev.holdfast.backup.offsite.CopyStore.Stored;
+import dev.holdfast.backup.remote.CopyLimits;
 import dev.holdfast.backup.remote.CopyNote;
 import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.backup.thin.ServedNote;
@@ -20,20 +21,23 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One run of the copy. It may be killed at any step, and the last manifest stays valid.
  *
  * <ol>
- *   <li>Extend the locks of the last copy, whatever has become of the target.
+ *   <li>Extend the locks of the last copy, whatever has become of the target, and before anything is listed.
  *   <li>Send the new files of each repository.
  *   <li>Write the manifest.
  *   <li>Unless there was trouble, remove what no copy has used for as long as copies are kept.
@@ -65,6 +69,9 @@ public final class Copying {
      * @param troubles each is a sentence without its full stop
      */
     public record Result(Manifest.Summary copy, long sentBytes, int removed, List<String> troubles) {}
+
+    /** After so many, a run gives up on other locks, or on other new repositories. */
+    private static final int MOST_FAILURES = 100;
 
     private final Settings settings;
     private final Instant now;
@@ -109,78 +116,99 @@ public final class Copying {
     private void copy(CopyStore store) throws IOException, InterruptedException {
         Path file =
                 settings.state().resolve(Content.of(store.identity()).sha256().substring(0, 16) + ".json");
-        progress.at("listing the copy", 0, 0);
-        Map<String, List<Stored>> listed = store.list("");
-        Sender sender = new Sender(store, listed, now, settings.place().keep());
+        int most = settings.place().limits().files();
+        Sender sender = new Sender(store, now, settings.place().keep());
         CopyState last = CopyState.read(file).orElse(null);
         if (last == null) {
-            last = CopyState.of(Manifest.newest(store, listed, Instant.MAX, warnings), listed);
+            last = CopyState.of(new Manifests(store, most, warnings).newest(Instant.MAX), store);
         }
         last = extended(last, sender);
+        last.write(file);
+        progress.at("listing the copy", 0, 0);
+        Versions listed = Versions.list(store, last, most);
+        last = withoutLost(last, listed);
         last.write(file);
         if (last.manifest() != null) {
             newest = facts(last, newest.lockedUntil() != null);
         }
         // After the locks, because a full bucket takes no test file.
-        LockCheck check = LockCheck.of(store, now);
+        LockCheck check = LockCheck.of(store, Instant.now());
         Optional.ofNullable(check.trouble()).ifPresent(troubles::add);
         if (last.manifest() != null) {
             newest = facts(last, check.isLocked());
         }
 
-        List<Kept> files = send(last, sender);
+        List<Kept> files = send(last, sender, listed);
         List<RepositoryFile> names = files.stream().map(Kept::file).toList();
         Manifest.Summary summary =
                 Manifest.summary(names, now, check.isLocked() ? CopyState.lockedUntil(files.stream()) : null);
         Content text = Manifest.text(summary, names);
-        Kept manifest =
-                sender.send(new RepositoryFile(Layout.named(Layout.MANIFESTS, now), text.size(), 0, null), text);
+        Kept manifest = sender.send(
+                new RepositoryFile(Layout.named(Layout.MANIFESTS, now), text.size(), 0, null), text, listed);
         CopyState next = new CopyState(now.toEpochMilli(), manifest, files, new HashMap<>());
         List<Stored> due = retire(listed, last, next, sender.until());
         next.write(file);
-        made = summary;
+        made = summary.with(text.sha256());
         sentBytes = sender.sentBytes();
         newest = facts(next, check.isLocked());
 
         if (troubles.isEmpty()) {
             remove(store, due);
         }
+        // After the removal, which makes room.
+        if (listed.leftOut() > 0) {
+            troubles.add(settings.place() + " holds " + listed.leftOut()
+                    + " more files than fit in memory, so these are not removed."
+                    + " If they are not yours, change the key. " + Layout.MORE_MEMORY);
+        }
     }
 
-    /** Without what the store has lost. That is sent again. */
-    private CopyState extended(CopyState last, Sender sender) {
+    /** A failure keeps neither the other locks from being extended, nor the extended ones from being recorded. */
+    private CopyState extended(CopyState last, Sender sender) throws IOException {
         progress.at("extending locks", 0, 0);
-        List<Kept> left = last.files().stream().filter(sender::has).toList();
+        List<IOException> failures = new CopyOnWriteArrayList<>();
+        Parallel.Step<Kept, Kept> extend = kept -> {
+            try {
+                return failures.size() < MOST_FAILURES ? sender.extend(kept) : kept;
+            } catch (IOException failed) {
+                failures.add(failed);
+                return kept;
+            }
+        };
+        Kept manifest = last.manifest() == null ? null : extend.apply(last.manifest());
+        List<Kept> files = Parallel.map(last.files(), extend);
+        failures.stream().limit(1).map(Failure::describe).forEach(troubles::add);
+        return new CopyState(last.atMillis(), manifest, files, last.unused());
+    }
+
+    /** What the store has lost is sent again. */
+    private CopyState withoutLost(CopyState last, Versions listed) {
+        List<Kept> left = last.files().stream().filter(listed::has).toList();
         if (left.size() < last.files().size()) {
             warnings.accept("Warning: " + (last.files().size() - left.size()) + " files of the last copy are gone from "
                     + settings.place() + ". Find out who removed them.");
         }
-        Kept manifest = last.manifest() != null && sender.has(last.manifest()) ? last.manifest() : null;
-        try {
-            return new CopyState(
-                    last.atMillis(),
-                    manifest == null ? null : sender.extend(manifest),
-                    Parallel.map(left, sender::extend),
-                    last.unused());
-        } catch (IOException failed) {
-            troubles.add(Failure.describe(failed));
-            return new CopyState(last.atMillis(), manifest, left, last.unused());
-        }
+        Kept manifest = last.manifest() != null && listed.has(last.manifest()) ? last.manifest() : null;
+        return new CopyState(last.atMillis(), manifest, left, last.unused());
     }
 
-    private List<Kept> send(CopyState last, Sender sender) throws IOException, InterruptedException {
+    private List<Kept> send(CopyState last, Sender sender, Versions listed) throws IOException, InterruptedException {
         Map<String, List<Kept>> before = last.files().stream()
                 .collect(Collectors.groupingBy(kept -> kept.file().repository()));
-        Set<String> names = FileTree.children(settings.served()).stream()
-                .filter(folder -> Files.exists(folder.resolve("config")))
-                .map(folder -> folder.getFileName().toString())
-                .filter(Layout::isRepository)
-                .collect(Collectors.toCollection(TreeSet::new));
+        CopyLimits limits = settings.place().limits();
+        Set<String> names;
+        try (Stream<Path> folders = Files.list(settings.served())) {
+            names = folders.filter(folder -> Files.exists(folder.resolve("config")))
+                    .map(folder -> folder.getFileName().toString())
+                    .filter(Layout::isRepository)
+                    .limit(limits.files())
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
         if (names.isEmpty()) {
             throw new IOException(settings.served()
                     + " holds no backups, so the copy stays as it is. Check that its disk is mounted");
         }
-        if (Files.exists(settings.served().resolve(Fetching.INCOMPLETE))) {
+        if (isBeingFetched()) {
             throw new IOException(settings.served() + " holds " + Fetching.INCOMPLETE
                     + ", so the copy stays as it is. Finish the fetch first");
         }
@@ -189,24 +217,46 @@ public final class Copying {
                 .filter(name -> !names.contains(name))
                 .forEach(name -> troubles.add(
                         "--accept-loss " + name + ": there is no such guest. There are: " + String.join(", ", names)));
+        long lastBytes =
+                last.files().stream().mapToLong(kept -> kept.file().size()).sum();
+        long growth = last.files().isEmpty() ? Long.MAX_VALUE : Math.max(limits.growthBytes(), lastBytes / 2);
+        int spareFiles = Math.max(0, limits.files() - last.files().size());
+        int refused = 0;
         List<Kept> files = new ArrayList<>();
-        for (String name : names) {
-            RepositoryCopy.Result result =
-                    new RepositoryCopy(name, before.getOrDefault(name, List.of()), settings, sender).run(progress);
+        // New repositories come last, so that junk takes no room from the known ones.
+        for (String name : names.stream()
+                .sorted(Comparator.comparing(name -> !before.containsKey(name)))
+                .toList()) {
+            List<Kept> own = before.getOrDefault(name, List.of());
+            RepositoryCopy.Room room =
+                    new RepositoryCopy.Room(spareFiles + own.size(), Math.max(0, growth - sender.sentBytes()));
+            RepositoryCopy.Result result = new RepositoryCopy(name, own, settings, sender, listed).run(room, progress);
             files.addAll(result.files());
-            Layout.requireMemoryFor(files.size());
+            spareFiles = Math.max(0, room.files() - result.files().size());
             Optional.ofNullable(result.trouble()).ifPresent(troubles::add);
+            if (own.isEmpty() && result.files().isEmpty() && ++refused == MOST_FAILURES) {
+                troubles.add(MOST_FAILURES + " new folders were refused, so no other new guest is copied. Remove them");
+                break;
+            }
+        }
+        if (files.isEmpty() && !troubles.isEmpty()) {
+            throw new IOException("no repository can be copied");
         }
         return files;
     }
 
+    /** A node can make a folder or a file of that name too, but these belong to the server's user. */
+    private boolean isBeingFetched() throws IOException {
+        Path mark = settings.served().resolve(Fetching.INCOMPLETE);
+        return Files.isRegularFile(mark, LinkOption.NOFOLLOW_LINKS)
+                && Files.getOwner(mark).equals(Files.getOwner(settings.state().resolve("lock")));
+    }
+
     /** Enters in the next state when each version that it does not use may go. Returns those that may go now. */
-    private List<Stored> retire(Map<String, List<Stored>> listed, CopyState last, CopyState next, Instant until) {
+    private List<Stored> retire(Versions listed, CopyState last, CopyState next, Instant until) {
         Set<String> inUse = next.inUse().map(Kept::id).collect(Collectors.toSet());
-        List<Stored> unused = listed.values().stream()
-                .flatMap(List::stream)
-                .filter(stored -> !inUse.contains(stored.id()))
-                .toList();
+        List<Stored> unused =
+                listed.all().filter(stored -> !inUse.contains(stored.id())).toList();
         unused.forEach(stored ->
                 next.unused().put(stored.id(), last.unused().getOrDefault(stored.id(), until.toEpochMilli())));
         long hidden = unused.stream()
@@ -262,7 +312,8 @@ public final class Copying {
     }
 
     private void note(String trouble) throws IOException {
-        String text = CopyNote.text(new OffsiteCopy(newest.at(), newest.lockedUntil(), trouble, now));
+        String text = CopyNote.text(
+                new OffsiteCopy(newest.at(), newest.lockedUntil(), trouble, now), made == null ? null : made.sha256());
         ServedNote.write(settings.served(), CopyNote.FOLDER, text, CopyNote.BYTES);
     }
 }

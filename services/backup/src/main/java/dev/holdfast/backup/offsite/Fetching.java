@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -37,17 +38,19 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
 
     /** Takes the newest copy that was finished before that time. */
     public Result run(Instant before) throws IOException {
+        return run(before, null);
+    }
+
+    /** @param sha256 of the copy's manifest; null for the newest copy */
+    public Result run(Instant before, String sha256) throws IOException {
         try (CopyStore store = CopyStore.of(place)) {
             progress.at("listing the copy", 0, 0);
-            Map<String, List<Stored>> listed = store.list("");
-            Manifest manifest = Manifest.newest(store, listed, before, news)
-                    .orElseThrow(() -> new IOException(
-                            place + " has no copy" + (before.equals(Instant.MAX) ? "" : " from before " + before)
-                                    + ". List them with: holdfast backup copy list"));
+            Manifest manifest = choose(store, before, sha256);
             begin(manifest);
+            Map<String, Stored> oldest = Versions.oldest(store, manifest.files());
             AtomicLong done = new AtomicLong();
             List<Optional<String>> missing = Parallel.map(manifest.files(), file -> {
-                boolean isThere = fetch(store, file, listed.getOrDefault(file.path(), List.of()));
+                boolean isThere = fetch(store, file, oldest.get(file.path()));
                 progress.at(
                         "fetching",
                         done.addAndGet(file.size()),
@@ -62,6 +65,23 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
         }
     }
 
+    private Manifest choose(CopyStore store, Instant before, String sha256) throws IOException {
+        Manifests manifests = new Manifests(store, place.limits().files(), news);
+        Manifest manifest = (sha256 == null ? manifests.newest(before) : manifests.withSha256(sha256, before))
+                .orElseThrow(() -> new IOException(place + " has no copy"
+                        + (sha256 == null ? "" : " with the SHA-256 " + sha256)
+                        + (before.equals(Instant.MAX) ? "" : " from before " + before)
+                        + ". List them with: holdfast backup copy list"));
+        if (sha256 == null && !place.isFolder()) {
+            manifests.warnOfTwins(manifest.stored());
+            news.accept(
+                    "Warning: this copy was chosen by its time, which an intruder with the key can forge on some servers."
+                            + " Its SHA-256 is " + manifest.summary().sha256()
+                            + ". After an attack, compare that with the one that the run printed, or fetch with --sha256.");
+        }
+        return manifest;
+    }
+
     private void begin(Manifest manifest) throws IOException {
         Path mark = folder.resolve(INCOMPLETE);
         String text = manifest.stored().id() + "\n";
@@ -70,7 +90,8 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
         }
         if (Files.exists(mark) && !Files.readString(mark).equals(text)) {
             throw new IOException(
-                    folder + " holds a part of another copy. Choose that one with --before, or name an empty folder");
+                    folder
+                            + " holds a part of another copy. Choose that one with --sha256 or --before, or name an empty folder");
         }
         if (Files.notExists(mark)
                 && !FileTree.children(folder).stream()
@@ -80,26 +101,37 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
         AtomicFile.replace(mark, text);
     }
 
-    /** Oldest first: what an intruder wrote over a file came later. */
-    private boolean fetch(CopyStore store, RepositoryFile file, List<Stored> versions) throws IOException {
+    /** @param oldest the version that is most likely the true one; null if there is none */
+    private boolean fetch(CopyStore store, RepositoryFile file, Stored oldest) throws IOException {
         Path to = folder.resolve(file.path());
         if (Files.exists(to) && Content.of(to).sha256().equals(file.sha256())) {
             return true;
         }
+        if (oldest == null) {
+            return false;
+        }
+        AtomicBoolean isThere = new AtomicBoolean(download(store, file, oldest));
+        if (!isThere.get()) {
+            store.scan(file.path(), other -> {
+                if (!isThere.get() && !other.isMarker() && other.size() == file.size() && !other.equals(oldest)) {
+                    isThere.set(download(store, file, other));
+                }
+            });
+        }
+        return isThere.get();
+    }
+
+    private boolean download(CopyStore store, RepositoryFile file, Stored stored) throws IOException {
+        Path to = folder.resolve(file.path());
         Path draft = Files.createDirectories(to.getParent()).resolve(to.getFileName() + ".part");
         try {
-            for (Stored stored : versions) {
-                if (!stored.isMarker()
-                        && stored.size() == file.size()
-                        && store.download(stored, draft)
-                        && Content.of(draft).sha256().equals(file.sha256())) {
-                    Files.setLastModifiedTime(draft, FileTime.fromMillis(file.arrivedMillis()));
-                    Durable.sync(draft);
-                    Durable.rename(draft, to);
-                    return true;
-                }
+            if (!store.download(stored, draft) || !Content.of(draft).sha256().equals(file.sha256())) {
+                return false;
             }
-            return false;
+            Files.setLastModifiedTime(draft, FileTime.fromMillis(file.arrivedMillis()));
+            Durable.sync(draft);
+            Durable.rename(draft, to);
+            return true;
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -1,7 +1,6 @@
 package dev.holdfast.backup.offsite;
 
 import dev.holdfast.backup.remote.Catalogue;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -13,6 +12,7 @@ final class Layout {
 
     static final String MANIFESTS = "_copies/";
     static final String CHECKS = "_checks/";
+    static final String MORE_MEMORY = "Give the command more memory, as with HOLDFAST_JAVA_OPTS=-Xmx4g";
 
     private static final Pattern REPOSITORY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}|" + Catalogue.NAME);
     private static final Pattern OF_REPOSITORY =
@@ -20,9 +20,6 @@ final class Layout {
     private static final Pattern OWN = Pattern.compile("(?:" + MANIFESTS + "|" + CHECKS + ")\\d{8}T\\d{9}Z");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    /** A run holds each file in the store's list, in the old state, in the new one and in the manifest. */
-    private static final int HEAP_BYTES_FOR_A_FILE = 2_560;
 
     private Layout() {}
 
@@ -45,13 +42,5 @@ final class Layout {
     /** The path of a manifest or a check. */
     static String named(String folder, Instant at) {
         return folder + TIME.format(at);
-    }
-
-    static void requireMemoryFor(int files) throws IOException {
-        long most = Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_A_FILE;
-        if (files > most) {
-            throw new IOException("there are more than " + most
-                    + " files. Give the command more memory, as with HOLDFAST_JAVA_OPTS=-Xmx4g");
-        }
     }
 }

@@ -15,7 +15,9 @@ import java.util.function.Consumer;
  */
 public record LockCheck(boolean isLocked, String trouble) {
 
-    private static final Duration TEST_LOCK = Duration.ofMinutes(20);
+    /** Longer than the retries of a check. */
+    private static final Duration TEST_LOCK = Duration.ofHours(4);
+
     private static final Content TEST = Content.of("Holdfast tests whether this file can be deleted.\n");
 
     /** A person's check. It makes a folder one for copies. Warnings are of what works, but not as it should. */
@@ -24,11 +26,19 @@ public record LockCheck(boolean isLocked, String trouble) {
             if (store instanceof CopyFolder folder) {
                 folder.mark();
             }
-            store.list(Layout.MANIFESTS);
+            store.scan(Layout.MANIFESTS, _ -> {});
             LockCheck check = of(store, now);
             if (store instanceof Bucket bucket && check.isLocked()) {
                 String path = Layout.named(Layout.CHECKS, now.plusMillis(1));
-                if (!bucket.delete(path, bucket.put(path, TEST, null))) {
+                String version = bucket.putBackdated(path, TEST, now.minus(Duration.ofDays(2)));
+                bucket.scan(path, stored -> {
+                    if (stored.at().isBefore(now.minus(Duration.ofDays(1)))) {
+                        warnings.accept(
+                                "Warning: this bucket lets its key give a file an earlier time, so a forged copy can look old."
+                                        + " Keep the SHA-256 that each run prints on another host, and fetch with --sha256.");
+                    }
+                });
+                if (!bucket.delete(path, version)) {
                     warnings.accept(
                             "Warning: the bucket also refuses to delete a file that Holdfast did not lock. So the refusal may not"
                                     + " come from the lock, and old copies may stay for ever."
@@ -56,8 +66,7 @@ public record LockCheck(boolean isLocked, String trouble) {
         if (bucket.delete(path, version)) {
             return failed("lets a locked file be deleted");
         }
-        byte[] left =
-                bucket.start(new CopyStore.Stored(path, version, TEST.size(), now, null, false), (int) TEST.size());
+        byte[] left = bucket.start(new CopyStore.Stored(path, version, TEST.size(), now, false), (int) TEST.size());
         return left.length == TEST.size() && bucket.isLocked(path, version, until)
                 ? new LockCheck(true, null)
                 : failed("does not keep a locked file and its lock");

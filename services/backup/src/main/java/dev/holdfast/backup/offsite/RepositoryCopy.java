@@ -37,6 +37,9 @@ final class RepositoryCopy {
      */
     record Result(List<Kept> files, String trouble) {}
 
+    /** How many files the repository may have in the copy, and how many bytes may be added. */
+    record Room(int files, long bytes) {}
+
     /** Thinning changes a repository once a day. */
     private static final int ATTEMPTS = 3;
 
@@ -49,37 +52,47 @@ final class RepositoryCopy {
     private final String name;
     private final Copying.Settings settings;
     private final Sender sender;
+    private final Versions versions;
     private final Map<String, Kept> before;
     /** With what earlier attempts have sent. */
     private final Map<String, Kept> known;
 
     private final Set<String> damaged = new ConcurrentSkipListSet<>();
 
-    RepositoryCopy(String name, List<Kept> before, Copying.Settings settings, Sender sender) {
+    RepositoryCopy(String name, List<Kept> before, Copying.Settings settings, Sender sender, Versions versions) {
         this.name = name;
         this.settings = settings;
         this.sender = sender;
+        this.versions = versions;
         this.before =
                 before.stream().collect(Collectors.toMap(kept -> kept.file().path(), kept -> kept));
         this.known = new ConcurrentHashMap<>(this.before);
     }
 
-    Result run(Progress progress) throws IOException, InterruptedException {
+    Result run(Room room, Progress progress) throws IOException, InterruptedException {
         boolean acceptsLoss = settings.acceptLoss().contains(name);
         boolean hasFailedBefore = false;
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            List<RepositoryFile> files = RepositoryFile.at(settings.served(), name);
+            List<RepositoryFile> files = RepositoryFile.at(settings.served(), name, room.files());
+            if (files.size() > room.files()) {
+                return unchanged("has more than the " + room.files()
+                        + " files for which memory is left. Look for junk in it. " + Layout.MORE_MEMORY);
+            }
             if (!acceptsLoss && !before.isEmpty() && !hasSameConfig(files)) {
                 return held(List.of(), "is gone at the target, or was replaced");
             }
             if (files.stream().noneMatch(file -> file.kind().equals("config"))) {
                 return new Result(List.of(), null);
             }
+            Optional<String> refusal = refusal(files, room, attempt == 1, progress);
+            if (refusal.isPresent()) {
+                return unchanged(refusal.get());
+            }
             List<Kept> sent = send(files, progress);
             progress.at("checking " + name, 0, 0);
             Optional<String> fault = fault();
             Set<String> listed = indexAndSnapshots(files);
-            Set<String> present = indexAndSnapshots(RepositoryFile.at(settings.served(), name));
+            Set<String> present = indexAndSnapshots(RepositoryFile.at(settings.served(), name, room.files()));
             if (fault.isEmpty() && present.containsAll(listed)) {
                 return loss(sent)
                         .filter(_ -> !acceptsLoss)
@@ -93,8 +106,32 @@ final class RepositoryCopy {
             }
             hasFailedBefore = hasFailed;
         }
-        return new Result(
-                List.copyOf(before.values()), name + " kept changing while it was copied. Run the copy again");
+        return unchanged("kept changing while it was copied. Run the copy again");
+    }
+
+    /** What is sent stays locked and is paid for, so junk must be found before. */
+    private Optional<String> refusal(List<RepositoryFile> files, Room room, boolean isFirst, Progress progress)
+            throws InterruptedException {
+        long growth = files.stream()
+                .filter(file -> !before.containsKey(file.path()))
+                .mapToLong(RepositoryFile::size)
+                .sum();
+        if (growth > room.bytes()) {
+            return Optional.of("has grown by " + Math.ceilDiv(growth, 1 << 20) + " MiB, and this run may send only "
+                    + (room.bytes() >> 20) + " MiB more. If these are your backups, run the copy with --accept-growth");
+        }
+        if (!isFirst || !before.isEmpty() || settings.acceptLoss().contains(name)) {
+            return Optional.empty();
+        }
+        progress.at("checking " + name, 0, 0);
+        return fault().isEmpty()
+                ? Optional.empty()
+                : fault().map(why ->
+                        why + ", so it is not copied. Remove it, or copy it as it is with --accept-loss " + name);
+    }
+
+    private Result unchanged(String why) {
+        return new Result(List.copyOf(before.values()), name + " " + why);
     }
 
     private Result held(List<Kept> sent, String why) {
@@ -215,7 +252,8 @@ final class RepositoryCopy {
                                 content.size(),
                                 listed.arrivedMillis(),
                                 isConfig ? content.sha256() : null),
-                        content));
+                        content,
+                        versions));
             }
             Duration age = Duration.between(Files.getLastModifiedTime(path).toInstant(), Instant.now())
                     .abs();

@@ -37,26 +37,30 @@ record RepositoryFile(String path, long size, long arrivedMillis, String configS
     /**
      * The files of a repository at the target, without the sum of its config. restic writes data, index and snapshot in this order.
      * They are listed in the reverse one, so a running backup's snapshot is never listed without its data.
+     *
+     * @param most the list ends after one more than this
      */
-    static List<RepositoryFile> at(Path served, String repository) throws IOException {
+    static List<RepositoryFile> at(Path served, String repository, int most) throws IOException {
         List<RepositoryFile> found = new ArrayList<>();
         if (Files.isDirectory(served.resolve(repository), LinkOption.NOFOLLOW_LINKS)) {
             for (String kind : List.of("snapshots", "index", "data", "keys", "config")) {
-                list(served, served.resolve(repository).resolve(kind), found);
+                list(served, served.resolve(repository).resolve(kind), found, most);
             }
         }
         return found;
     }
 
-    private static void list(Path served, Path top, List<RepositoryFile> found) throws IOException {
+    private static void list(Path served, Path top, List<RepositoryFile> found, int most) throws IOException {
         Files.walkFileTree(top, Set.of(), 2, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes facts) throws IOException {
+                if (found.size() > most) {
+                    return FileVisitResult.TERMINATE;
+                }
                 String path = served.relativize(file).toString();
                 if (facts.isRegularFile() && Layout.isOfRepository(path)) {
                     found.add(new RepositoryFile(
                             path, facts.size(), facts.lastModifiedTime().toMillis(), null));
-                    Layout.requireMemoryFor(found.size());
                 }
                 return FileVisitResult.CONTINUE;
             }

@@ -20,10 +20,16 @@ public final class CopyNote {
     private CopyNote() {}
 
     public static String text(OffsiteCopy copy) {
+        return text(copy, null);
+    }
+
+    /** @param sha256 of the manifest that this run wrote; null if it wrote none */
+    public static String text(OffsiteCopy copy, String sha256) {
         return new ObjectMapper()
                 .createObjectNode()
                 .put("at", Objects.toString(copy.at(), null))
                 .put("lockedUntil", Objects.toString(copy.lockedUntil(), null))
+                .put("sha256", sha256)
                 .put("trouble", copy.trouble() == null ? null : bounded(copy.trouble()))
                 .toString();
     }

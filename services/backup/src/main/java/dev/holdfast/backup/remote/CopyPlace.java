@@ -21,7 +21,13 @@ import java.util.regex.Pattern;
  * @param keep how long each copy stays, and is locked in a bucket
  */
 public record CopyPlace(
-        String address, String region, String accessKey, String secretKey, String certificate, Duration keep) {
+        String address,
+        String region,
+        String accessKey,
+        String secretKey,
+        String certificate,
+        Duration keep,
+        CopyLimits limits) {
 
     private static final List<String> FIELDS =
             List.of("address", "region", "accessKey", "secretKey", "certificate", "keep");
@@ -29,6 +35,11 @@ public record CopyPlace(
             "(?i:s3:)?((?i:https?)://(?:[A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(?::\\d{1,5})?(?:/\\w[\\w.-]*)+)/*");
     private static final Pattern DAYS = Pattern.compile("(\\d{1,6})\\s?(?:d|days?)");
     private static final Duration LONGEST_KEEP = Duration.ofDays(366);
+
+    public CopyPlace(
+            String address, String region, String accessKey, String secretKey, String certificate, Duration keep) {
+        this(address, region, accessKey, secretKey, certificate, keep, CopyLimits.DEFAULT);
+    }
 
     /** Reads a file as a person wrote it. */
     public static CopyPlace read(Path file) throws BackupException {
@@ -58,6 +69,15 @@ public record CopyPlace(
 
     public boolean isFolder() {
         return address.startsWith("/");
+    }
+
+    public CopyPlace with(CopyLimits other) {
+        return new CopyPlace(address, region, accessKey, secretKey, certificate, keep, other);
+    }
+
+    /** Whether requests leave this host without TLS. */
+    public boolean isUnencrypted() {
+        return address.matches("(?i)http://(?!(?:localhost|127(?:\\.\\d+){3}|\\[::1])[:/]).*");
     }
 
     @Override

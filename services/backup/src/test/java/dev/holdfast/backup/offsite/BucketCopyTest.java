@@ -3,10 +3,12 @@ package dev.holdfast.backup.offsite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.backup.remote.CopyLimits;
 import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.Command;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +37,7 @@ class BucketCopyTest {
         LockCheck check = LockCheck.of(TestBucket.withLock().place("", HOUR), Instant.now(), warnings::add);
 
         assertThat(check).isEqualTo(new LockCheck(true, null));
-        assertThat(warnings).isEmpty();
+        assertThat(warnings).singleElement().asString().contains("lets its key give a file an earlier time");
     }
 
     @Test
@@ -83,6 +85,12 @@ class BucketCopyTest {
         assertThat(first.copy().lockedUntil())
                 .isAfter(now.plus(HOUR))
                 .isEqualTo(target.noted().lockedUntil());
+        assertThat(target.vault.folder().resolve("_copy/config"))
+                .content()
+                .contains(first.copy().sha256());
+        assertThat(Manifests.all(place, _ -> {}))
+                .extracting(Manifest.Summary::sha256)
+                .containsExactly(first.copy().sha256());
         bucket.rclone(
                 "check",
                 "--download",
@@ -95,9 +103,9 @@ class BucketCopyTest {
         assertThat(bucket.destroy("/site/one")).isZero();
 
         assertThat(target.fetched(place, attack)).isEqualTo(target.files());
-        assertThat(target.warnings).isEmpty();
+        assertThat(target.warnings).noneMatch(warning -> warning.contains("is not a copy's list of files"));
         assertThat(target.fetched(place, Instant.MAX)).isEqualTo(target.files());
-        assertThat(target.warnings).singleElement().asString().contains("is not a copy's list of files");
+        assertThat(target.warnings).anyMatch(warning -> warning.contains("is not a copy's list of files"));
 
         FileTree.delete(target.state());
         Copying.Result again = target.copy(place);
@@ -156,10 +164,10 @@ class BucketCopyTest {
 
         assertThat(last.troubles()).isEmpty();
         try (Bucket store = new Bucket(place)) {
-            assertThat(store.list("").keySet().stream().filter(Layout::isOfRepository))
+            assertThat(TestBucket.versions(store).keySet().stream().filter(Layout::isOfRepository))
                     .containsExactlyInAnyOrderElementsOf(target.files().keySet());
         }
-        assertThat(Manifest.all(place, target.warnings::add)).hasSize(2);
+        assertThat(Manifests.all(place, target.warnings::add)).hasSize(2);
         assertThat(target.fetched(place, Instant.MAX)).isEqualTo(target.files());
     }
 
@@ -173,8 +181,95 @@ class BucketCopyTest {
             List<String> versions = Parallel.map(paths, path -> store.put(path, Content.of("x"), null));
             store.put("db/a%20letter%01%25", Content.of("x"), null);
 
-            assertThat(store.list("").values().stream().flatMap(List::stream).map(CopyStore.Stored::version))
+            assertThat(TestBucket.versions(store).values().stream()
+                            .flatMap(List::stream)
+                            .map(CopyStore.Stored::version))
                     .containsExactlyInAnyOrderElementsOf(versions);
         }
+    }
+
+    @Test
+    void junkInTheBucketStopsNeitherTheLocksNorTheNextCopyNorAFetch() throws Exception {
+        TestBucket bucket = TestBucket.withLock();
+        CopyPlace place = bucket.place("", HOUR).with(limits(30, 1 << 30));
+        CopiedTarget target = new CopiedTarget(scratch);
+        Instant start = Instant.now();
+        Manifest.Summary first = target.copy(place, start).copy();
+        Map<String, String> files = target.files();
+        try (Bucket store = new Bucket(place)) {
+            List<CopyStore.Stored> sent = TestBucket.versions(store).values().stream()
+                    .flatMap(List::stream)
+                    .filter(stored -> !stored.path().startsWith(Layout.CHECKS))
+                    .toList();
+            for (int i = 0; i < 70; i++) {
+                store.put("db/index/%064x".formatted(i), Content.of(""), null);
+                store.put(Layout.named(Layout.MANIFESTS, start.plusSeconds(i + 1)), Content.of("junk"), null);
+            }
+            String data =
+                    target.vault.folder().relativize(target.first("db/data/")).toString();
+            Content sameSize = Content.of("x".repeat((int) Files.size(target.first("db/data/"))));
+            store.putBackdated(data, sameSize, start.minus(HOUR));
+
+            assertThat(target.fetched(place, Instant.MAX)).isEqualTo(files);
+            assertThat(target.warnings).hasSizeLessThan(15);
+
+            Copying.Result next =
+                    target.copy(bucket.place("", HOUR.multipliedBy(5)).with(place.limits()));
+
+            assertThat(next.troubles()).singleElement().asString().contains("more files than fit in memory");
+            assertThat(next.copy().files()).isEqualTo(first.files());
+            for (CopyStore.Stored each : sent) {
+                assertThat(store.isLocked(each.path(), each.version(), start.plus(HOUR.multipliedBy(5))))
+                        .as(each.path())
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void junkAtTheTargetIsNotSentAndStopsNoOtherGuest() throws Exception {
+        CopyPlace place = TestBucket.withLock().place("", HOUR).with(limits(40, 100_000));
+        CopiedTarget target = new CopiedTarget(scratch);
+        Path served = target.vault.folder();
+        target.copy(place);
+        Files.createDirectory(served.resolve(Fetching.INCOMPLETE));
+        for (String name : List.of("a-fake", "a-flood")) {
+            Files.createDirectories(served.resolve(name + "/index"));
+            Files.writeString(served.resolve(name + "/config"), "junk");
+        }
+        for (int i = 0; i < 50; i++) {
+            Files.writeString(served.resolve("a-flood/index/%064x".formatted(i)), "");
+        }
+        String large = "x".repeat(200_000);
+        String sum = Content.of(large).sha256();
+        String pack = "db/data/" + sum.substring(0, 2) + "/" + sum;
+        Files.createDirectories(served.resolve(pack).getParent());
+        Files.writeString(served.resolve(pack), large);
+        String newer = target.backUp("web");
+
+        assertThat(target.copy(place).troubles())
+                .satisfiesExactly(
+                        trouble ->
+                                assertThat(trouble).startsWith("db has grown").contains("--accept-growth"),
+                        trouble ->
+                                assertThat(trouble).startsWith("a-fake fails").contains("is not copied"),
+                        trouble -> assertThat(trouble).startsWith("a-flood has more than"));
+
+        try (Bucket store = new Bucket(place)) {
+            assertThat(TestBucket.versions(store).keySet())
+                    .doesNotContain(pack)
+                    .noneMatch(path -> path.startsWith("a-"));
+        }
+        assertThat(target.fetched(place, Instant.MAX)).containsKeys("web/snapshots/" + newer, "db/config");
+        target.copy(place.with(place.limits().withAnyGrowth()));
+        assertThat(target.fetched(place, Instant.MAX)).containsKey(pack);
+
+        Files.delete(served.resolve(Fetching.INCOMPLETE));
+        Files.writeString(served.resolve(Fetching.INCOMPLETE), "");
+        assertThat(target.copy(place).troubles()).singleElement().asString().contains("Finish the fetch first");
+    }
+
+    private static CopyLimits limits(int files, long growthBytes) {
+        return new CopyLimits(files, growthBytes);
     }
 }

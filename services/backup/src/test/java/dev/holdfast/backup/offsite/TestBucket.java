@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -88,7 +91,7 @@ public final class TestBucket {
     public int destroy(String path) throws IOException, InterruptedException {
         int deleted = 0;
         try (Bucket bucket = new Bucket(place(path, Duration.ZERO))) {
-            for (List<Stored> versions : bucket.list("").values()) {
+            for (List<Stored> versions : versions(bucket).values()) {
                 for (Stored each : versions) {
                     if (!bucket.delete(each.path(), each.version())) {
                         bucket.setLock(
@@ -108,7 +111,7 @@ public final class TestBucket {
             rclone("delete", remote(path));
             // Until the shorter locks would have ended.
             Thread.sleep(Duration.ofSeconds(2));
-            for (List<Stored> versions : bucket.list("").values()) {
+            for (List<Stored> versions : versions(bucket).values()) {
                 for (Stored each : versions) {
                     deleted += !each.isMarker() && bucket.delete(each.path(), each.version()) ? 1 : 0;
                 }
@@ -116,6 +119,13 @@ public final class TestBucket {
         }
         assertThat(rclone("lsf", "-R", "--files-only", remote(path))).isEmpty();
         return deleted;
+    }
+
+    /** By path, oldest first. */
+    static Map<String, List<Stored>> versions(CopyStore store) throws IOException {
+        List<Stored> all = new ArrayList<>();
+        store.scan("", all::add);
+        return all.stream().sorted(Comparator.comparing(Stored::at)).collect(Collectors.groupingBy(Stored::path));
     }
 
     /** Returns when a lock until then has ended. */

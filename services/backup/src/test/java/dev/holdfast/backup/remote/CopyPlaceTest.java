@@ -81,4 +81,19 @@ class CopyPlaceTest {
     private CopyPlace read(String text) throws IOException, BackupException {
         return CopyPlace.read(Files.writeString(folder.resolve("copy.yaml"), text));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://s3.example/b, true",
+        "HTTP://127.0.0.1.example/b, true",
+        "http://127.0.0.1:9000/b, false",
+        "http://[::1]/b, false",
+        "http://localhost/b, false",
+        "https://s3.example/b, false",
+        "/mnt/copy, false"
+    })
+    void plainHttpCountsAsUnencryptedExceptOnLoopback(String address, boolean expected) {
+        assertThat(new CopyPlace(address, null, null, null, null, Duration.ZERO).isUnencrypted())
+                .isEqualTo(expected);
+    }
 }

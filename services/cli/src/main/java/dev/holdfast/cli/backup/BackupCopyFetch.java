@@ -5,11 +5,13 @@ import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.cli.verb.Since;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.Failure;
 import dev.holdfast.view.backup.BackupText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,15 +37,25 @@ final class BackupCopyFetch extends BackupCopyVerb {
             paramLabel = "TIME",
             description =
                     "Take the newest copy from before this time, as 2026-11-23T10:00:00Z, or 48h for so long ago. "
-                            + "After an attack, always give it")
+                            + "After an attack, give this or --sha256")
     private String before;
+
+    @Option(
+            names = "--sha256",
+            paramLabel = "SUM",
+            description = "Take the copy with this SHA-256, as its run printed it. Unlike a time, it cannot be forged")
+    private String sha256;
 
     @Override
     int call(CopyPlace place) throws IOException {
         Instant limit = before == null ? Instant.MAX : Since.parse("--before", before, Instant.now());
+        String sum = sha256 == null ? null : sha256.toLowerCase(Locale.ROOT);
+        if (sum != null && !sum.matches("[0-9a-f]{64}")) {
+            throw Failure.badInput("--sha256: must be 64 hexadecimal digits, as 'backup copy run' prints them");
+        }
         Fetching.Result result;
         try (ProgressListener.Transfer transfer = progress().transfer()) {
-            result = new Fetching(place, folder, transfer, progress()).run(limit);
+            result = new Fetching(place, folder, transfer, progress()).run(limit, sum);
         }
         List<String> missing = result.missing();
         List<String> shown = missing.stream().limit(MISSING_SHOWN).toList();

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.offsite.Manifest;
+import dev.holdfast.backup.offsite.Manifests;
 import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.backup.BackupText;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Command;
         name = "list",
         description = {
             "List the off-site copies that can be fetched, oldest first.",
-            "A bucket sets the time of each itself, so an intruder cannot forge an earlier one.",
+            "An intruder with the key can add a copy, on some servers with an earlier time. The true copy has the SHA-256 "
+                    + "that its run printed.",
         },
         footer = "  ./holdfast backup copy list --copy copy.yaml")
 final class BackupCopyList extends BackupCopyVerb {
@@ -27,12 +29,13 @@ final class BackupCopyList extends BackupCopyVerb {
             .column("GUESTS", copy -> Integer.toString(copy.guests()))
             .column("SNAPSHOTS", copy -> Integer.toString(copy.snapshots()))
             .column("SIZE", copy -> Size.of(copy.bytes()))
-            .column("LOCKED UNTIL", copy -> BackupText.time(copy.lockedUntil()));
+            .column("LOCKED UNTIL", copy -> BackupText.time(copy.lockedUntil()))
+            .column("SHA-256", Manifest.Summary::sha256);
 
     @Override
     int call(CopyPlace place) throws IOException {
         progress().hint("Asking " + place + " ...");
-        screen().list(LISTING, Manifest.all(place, progress()));
+        screen().list(LISTING, Manifests.all(place, progress()));
         return ExitCode.OK;
     }
 }

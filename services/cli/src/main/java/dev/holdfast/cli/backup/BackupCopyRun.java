@@ -2,6 +2,7 @@ package dev.holdfast.cli.backup;
 
 import dev.holdfast.backup.offsite.Copying;
 import dev.holdfast.backup.offsite.Manifest;
+import dev.holdfast.backup.remote.CopyLimits;
 import dev.holdfast.backup.remote.CopyPlace;
 import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.backup.TargetFolder;
@@ -46,6 +47,12 @@ final class BackupCopyRun extends BackupCopyVerb {
     private Set<String> acceptLoss = new HashSet<>();
 
     @Option(
+            names = "--accept-growth",
+            description =
+                    "Send all new backups, even if they are more than 100 GiB and more than half of the last copy")
+    private boolean acceptGrowth;
+
+    @Option(
             names = "--state",
             paramLabel = "DIR",
             defaultValue = "/var/lib/holdfast-copy",
@@ -54,9 +61,11 @@ final class BackupCopyRun extends BackupCopyVerb {
 
     @Override
     int call(CopyPlace place) throws InterruptedException {
+        CopyLimits limits = place.limits();
+        CopyPlace limited = place.with(acceptGrowth ? limits.withAnyGrowth() : limits);
         Copying.Result result;
         try (ProgressListener.Transfer transfer = progress().transfer()) {
-            result = new TargetFolder(folder, progress()).copy(place, target, state, acceptLoss, transfer);
+            result = new TargetFolder(folder, progress()).copy(limited, target, state, acceptLoss, transfer);
         }
         Manifest.Summary copy = result.copy();
         if (copy == null) {
@@ -66,7 +75,8 @@ final class BackupCopyRun extends BackupCopyVerb {
                 ? "It is not locked."
                 : "It is locked until " + BackupText.time(copy.lockedUntil()) + ".";
         String text = "The copy at " + place + " holds " + contents(copy) + ". " + lock + " Sent "
-                + Size.of(result.sentBytes()) + ", removed " + BackupText.count(result.removed(), "old file") + ".";
+                + Size.of(result.sentBytes()) + ", removed " + BackupText.count(result.removed(), "old file")
+                + ".\nIts SHA-256 is " + copy.sha256() + ".";
         screen().result(
                         text
                                 + result.troubles().stream()

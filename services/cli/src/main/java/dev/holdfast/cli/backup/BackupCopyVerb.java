@@ -27,7 +27,13 @@ abstract class BackupCopyVerb extends Verb {
     @Override
     public final Integer call() throws InterruptedException {
         try {
-            return call(CopyPlace.read(file));
+            CopyPlace place = CopyPlace.read(file);
+            if (place.isUnencrypted()) {
+                progress()
+                        .accept("Warning: " + place
+                                + " has no TLS, so the bucket's answers about locks can be forged. Use https.");
+            }
+            return call(place);
         } catch (BackupException unusable) {
             throw Failure.badInput("--copy: " + unusable.getMessage());
         } catch (FileSystemException failed) {
@@ -51,6 +57,7 @@ abstract class BackupCopyVerb extends Verb {
                 .and("guests", copy.guests())
                 .and("snapshots", copy.snapshots())
                 .and("files", copy.files())
-                .and("bytes", copy.bytes());
+                .and("bytes", copy.bytes())
+                .and("sha256", copy.sha256());
     }
 }
