@@ -16,8 +16,6 @@ import java.util.HexFormat;
 /** Bytes to be sent, with their checksums in hex. Whoever takes them checks those, so a file that changes meanwhile is refused. */
 record Content(Source source, long size, String sha256, String md5) {
 
-    static final Content NONE = of(new byte[0]);
-
     /** Can be read more than once. */
     interface Source {
         InputStream open() throws IOException;
@@ -32,6 +30,12 @@ record Content(Source source, long size, String sha256, String md5) {
             long size = in.transferTo(OutputStream.nullOutputStream());
             return new Content(source, size, hex(sha256.digest()), hex(md5.digest()));
         }
+    }
+
+    static String sha256Of(InputStream in) throws IOException {
+        MessageDigest sha256 = digest("SHA-256");
+        new DigestInputStream(in, sha256).transferTo(OutputStream.nullOutputStream());
+        return hex(sha256.digest());
     }
 
     static Content of(String text) {

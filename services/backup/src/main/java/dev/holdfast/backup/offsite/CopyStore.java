@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The place that holds a copy. Paths are those of the {@link Layout}; nothing else that lies there is listed or touched. */
 sealed interface CopyStore extends AutoCloseable permits Bucket, CopyFolder {
@@ -27,8 +28,8 @@ sealed interface CopyStore extends AutoCloseable permits Bucket, CopyFolder {
         void visit(Stored stored) throws IOException;
     }
 
-    static CopyStore of(CopyPlace place) throws IOException {
-        return place.isFolder() ? new CopyFolder(Path.of(place.address())) : new Bucket(place);
+    static CopyStore of(CopyPlace place, Consumer<String> warnings) throws IOException {
+        return place.isFolder() ? new CopyFolder(Path.of(place.address())) : new Bucket(place, warnings);
     }
 
     /** Tells this store from others, also from another disk that is mounted at the same path. */

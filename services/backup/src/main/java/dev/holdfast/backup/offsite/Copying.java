@@ -102,7 +102,7 @@ public final class Copying {
                 throw new IOException("another copy is under way. Wait until it has ended");
             }
             newest = noted();
-            try (CopyStore store = CopyStore.of(settings.place())) {
+            try (CopyStore store = CopyStore.of(settings.place(), warnings)) {
                 copy(store);
             } catch (IOException failed) {
                 troubles.addFirst(Failure.describe(failed));

@@ -43,7 +43,7 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
 
     /** @param sha256 of the copy's manifest; null for the newest copy */
     public Result run(Instant before, String sha256) throws IOException {
-        try (CopyStore store = CopyStore.of(place)) {
+        try (CopyStore store = CopyStore.of(place, news)) {
             progress.at("listing the copy", 0, 0);
             Manifest manifest = choose(store, before, sha256);
             begin(manifest);

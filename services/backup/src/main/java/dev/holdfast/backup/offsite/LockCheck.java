@@ -22,7 +22,7 @@ public record LockCheck(boolean isLocked, String trouble) {
 
     /** A person's check. It makes a folder one for copies. Warnings are of what works, but not as it should. */
     public static LockCheck of(CopyPlace place, Instant now, Consumer<String> warnings) throws IOException {
-        try (CopyStore store = CopyStore.of(place)) {
+        try (CopyStore store = CopyStore.of(place, warnings)) {
             if (store instanceof CopyFolder folder) {
                 folder.mark();
             }
@@ -57,10 +57,10 @@ public record LockCheck(boolean isLocked, String trouble) {
         String path = Layout.named(Layout.CHECKS, now);
         Instant until = now.plus(TEST_LOCK).truncatedTo(ChronoUnit.SECONDS);
         String version = bucket.put(path, TEST, until.minusSeconds(1));
-        if (!bucket.setLock(path, version, until).isGood()) {
+        if (bucket.setLock(path, version, until).isPresent()) {
             return failed("does not extend a lock");
         }
-        if (bucket.setLock(path, version, until.minusSeconds(1)).isGood()) {
+        if (bucket.setLock(path, version, until.minusSeconds(1)).isEmpty()) {
             return failed("lets a lock be shortened");
         }
         if (bucket.delete(path, version)) {

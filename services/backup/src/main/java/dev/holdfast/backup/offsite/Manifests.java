@@ -44,7 +44,7 @@ public final class Manifests {
 
     /** Those that the place holds, oldest first. What only has a manifest's name is left out with a warning. */
     public static List<Summary> all(CopyPlace place, Consumer<String> warnings) throws IOException {
-        try (CopyStore store = CopyStore.of(place)) {
+        try (CopyStore store = CopyStore.of(place, warnings)) {
             return new Manifests(store, place.limits().files(), warnings).all();
         }
     }

@@ -2,48 +2,61 @@ package dev.holdfast.backup.remote;
 
 import dev.holdfast.backup.BackupException;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.BasicHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.io.SocketConfig;
+import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
 
-/**
- * Asks one server, with one connection for each request. Java's own clients cannot be told a host's address, and in a node they do not
- * find it: see {@link HostLookup}. They also try only the first address of a name, while restic tries each.
- */
+/** Asks one server, with one connection for each request. It tries each address of the server's name, as restic does. */
 final class HttpRequests {
 
     /** Takes an answer while it arrives. */
     interface Reader<T> {
-        T read(HttpAnswer answer) throws IOException, BackupException;
+        T read(int status, InputStream body) throws IOException, BackupException;
     }
 
     /** The path is relative to the target's address. The time limit is on the whole exchange. */
     record Request(String method, String path, byte[] body, long mostAnswerBytes, Duration limit) {}
 
     private static final String LISTS_WITH_SIZES = "application/vnd.x.restic.rest.v2";
-    /** For each address of a host but its last. */
-    private static final int CONNECT_MILLIS = 3_000;
+    /** For each address of a host that has several. */
+    private static final Timeout CONNECT = Timeout.ofSeconds(3);
 
     private final TargetAddress address;
     private final URI place;
-    private final SSLSocketFactory tls;
-    private List<InetAddress> addresses;
+    private final SSLContext tls;
+    private volatile List<InetAddress> addresses;
 
     /** @param tls null for plain HTTP */
-    HttpRequests(TargetAddress address, SSLSocketFactory tls) {
+    HttpRequests(TargetAddress address, SSLContext tls) {
         this.address = address;
         this.place = URI.create(URI.create(address.place()).toASCIIString());
         this.tls = tls;
@@ -51,84 +64,94 @@ final class HttpRequests {
 
     /** @throws SocketTimeoutException when the time is over */
     <T> T ask(Request request, Reader<T> reader) throws IOException, BackupException, InterruptedException {
-        CompletableFuture<Void> over =
-                new CompletableFuture<Void>().orTimeout(request.limit().toMillis(), TimeUnit.MILLISECONDS);
+        if (addresses == null) {
+            addresses = HostLookup.addresses(place.getHost(), request.limit());
+        }
+        FutureTask<T> exchange = new FutureTask<>(() -> exchange(request, reader));
+        // An interrupt of a virtual thread closes the socket that it waits for.
+        Thread.ofVirtual().start(exchange);
         try {
-            Socket socket = secured(connect(over, request.limit()));
-            OutputStream out = socket.getOutputStream();
-            out.write(head(request).getBytes(StandardCharsets.US_ASCII));
-            out.write(request.body());
-            return reader.read(new HttpAnswer(socket.getInputStream(), request.mostAnswerBytes()));
-        } catch (IOException failed) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
+            return exchange.get(request.limit().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException over) {
+            throw new SocketTimeoutException();
+        } catch (ExecutionException failed) {
+            switch (failed.getCause()) {
+                case IOException cause -> throw cause;
+                case BackupException cause -> throw cause;
+                case Error cause -> throw cause;
+                case Throwable cause -> throw new IOException(cause.getMessage(), cause);
             }
-            throw over.isDone() ? new SocketTimeoutException() : failed;
         } finally {
-            over.complete(null);
+            exchange.cancel(true);
         }
     }
 
-    /** The socket is closed when the exchange is over. It is that of a channel, so that an interrupt ends its waiting. */
-    private Socket connect(CompletableFuture<Void> over, Duration limit) throws IOException, InterruptedException {
-        if (addresses == null) {
-            addresses = HostLookup.addresses(place.getHost(), limit);
+    private <T> T exchange(Request request, Reader<T> reader) throws IOException, BackupException {
+        ClassicRequestBuilder message = ClassicRequestBuilder.create(request.method())
+                .setUri(place + "/" + request.path())
+                .addHeader("Accept", LISTS_WITH_SIZES);
+        address.basicLogin().ifPresent(login -> message.addHeader("Authorization", "Basic " + login));
+        if (request.method().equals("POST")) {
+            message.setEntity(request.body(), null);
         }
-        while (true) {
-            Socket socket = SocketChannel.open().socket();
-            over.whenComplete((_, _) -> close(socket));
-            try {
-                socket.setTcpNoDelay(true);
-                socket.connect(
-                        new InetSocketAddress(addresses.getFirst(), port()),
-                        addresses.size() == 1 ? 0 : CONNECT_MILLIS);
-                return socket;
-            } catch (IOException failed) {
-                if (addresses.size() == 1 || over.isDone()) {
-                    throw failed;
-                }
-                addresses = addresses.subList(1, addresses.size());
+        HttpClientContext context = HttpClientContext.create();
+        CloseableHttpClient client = client();
+        try {
+            ClassicHttpResponse answer = client.executeOpen(null, message.build(), context);
+            if (context.getEndpointDetails().getRemoteAddress() instanceof InetSocketAddress reached) {
+                addresses = List.of(reached.getAddress());
             }
+            InputStream body = answer.getEntity() == null
+                    ? InputStream.nullInputStream()
+                    : answer.getEntity().getContent();
+            return reader.read(answer.getCode(), new LimitedAnswer(body, request.mostAnswerBytes()));
+        } finally {
+            // Closing the answer would read it to its end.
+            client.close(CloseMode.IMMEDIATE);
         }
+    }
+
+    private CloseableHttpClient client() {
+        DnsResolver resolver = new SystemDefaultDnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) {
+                return addresses.toArray(InetAddress[]::new);
+            }
+        };
+        BasicHttpClientConnectionManager connection = BasicHttpClientConnectionManager.create(
+                null, resolver, scheme -> scheme.equals("https") ? secured() : null, null);
+        connection.setSocketConfig(
+                SocketConfig.custom().setSoTimeout(Timeout.DISABLED).build());
+        connection.setConnectionConfig(ConnectionConfig.custom()
+                .setConnectTimeout(addresses.size() == 1 ? Timeout.DISABLED : CONNECT)
+                .build());
+        return HttpClients.custom()
+                .setConnectionManager(connection)
+                .setRoutePlanner(new DefaultRoutePlanner(null))
+                .setDefaultRequestConfig(RequestConfig.custom()
+                        .setAuthenticationEnabled(false)
+                        .setProtocolUpgradeEnabled(false)
+                        .build())
+                .setUserAgent("holdfast")
+                .disableAutomaticRetries()
+                .disableRedirectHandling()
+                .disableContentCompression()
+                .disableCookieManagement()
+                .build();
     }
 
     /** The host's name goes to the server (SNI), and the certificate must be made for it. */
-    private Socket secured(Socket socket) throws IOException {
-        if (tls == null) {
-            return socket;
-        }
-        SSLSocket secure = (SSLSocket) tls.createSocket(socket, place.getHost(), port(), true);
-        SSLParameters parameters = secure.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        // By itself Java sends only a name with a dot in it.
-        if (place.getHost().matches("(?i)[a-z][a-z0-9-]{0,62}")) {
-            parameters.setServerNames(List.of(new SNIHostName(place.getHost())));
-        }
-        secure.setSSLParameters(parameters);
-        secure.startHandshake();
-        return secure;
-    }
-
-    private String head(Request request) {
-        return request.method() + " " + place.getRawPath() + "/" + request.path() + " HTTP/1.1\r\n"
-                + "Host: " + place.getRawAuthority() + "\r\n"
-                + address.basicLogin()
-                        .map(login -> "Authorization: Basic " + login + "\r\n")
-                        .orElse("")
-                + "Accept: " + LISTS_WITH_SIZES + "\r\n"
-                + (request.method().equals("POST") ? "Content-Length: " + request.body().length + "\r\n" : "")
-                + "User-Agent: holdfast\r\nConnection: close\r\n\r\n";
-    }
-
-    private int port() {
-        return place.getPort() >= 0 ? place.getPort() : tls == null ? 80 : 443;
-    }
-
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException ignored) {
-            // Nothing more is read from it.
-        }
+    private TlsSocketStrategy secured() {
+        return new DefaultClientTlsStrategy(tls, HostnameVerificationPolicy.BUILTIN, null) {
+            @Override
+            protected void initializeSocket(SSLSocket socket) {
+                // By itself Java sends only a name with a dot in it.
+                if (place.getHost().matches("(?i)[a-z][a-z0-9-]{0,62}")) {
+                    SSLParameters parameters = socket.getSSLParameters();
+                    parameters.setServerNames(List.of(new SNIHostName(place.getHost())));
+                    socket.setSSLParameters(parameters);
+                }
+            }
+        };
     }
 }

@@ -34,6 +34,7 @@ final class ServerStore implements TargetStore {
     /** Some 2.8 million files, which hold 45 TB. */
     private static final int MOST_LIST_BYTES = 256 << 20;
 
+    private static final int LONGEST_DETAIL = 200;
     private static final byte[] NOTHING = {};
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -51,9 +52,7 @@ final class ServerStore implements TargetStore {
         this.target = target;
         this.trouble = new TargetTrouble(target);
         try {
-            server = new HttpRequests(
-                    address,
-                    address.place().startsWith("https:") ? trust(target).getSocketFactory() : null);
+            server = new HttpRequests(address, address.place().startsWith("https:") ? trust(target) : null);
         } catch (GeneralSecurityException | IOException unusable) {
             throw trouble.badCertificate();
         }
@@ -81,10 +80,10 @@ final class ServerStore implements TargetStore {
                         NOTHING,
                         MOST_LIST_BYTES,
                         target.options().silence()),
-                answer -> {
-                    if (answer.status() != 404) {
-                        accepted(new Answer("GET", answer.status(), NOTHING));
-                        readList(answer, each);
+                (status, list) -> {
+                    if (status != 404) {
+                        accepted(new Answer("GET", status, NOTHING));
+                        readList(list, each);
                     }
                     return null;
                 });
@@ -159,8 +158,7 @@ final class ServerStore implements TargetStore {
         Duration limit = Collections.min(List.of(SMALL_REQUEST, target.options().silence()));
         return ask(
                 new Request(method, path, body, MOST_BYTES, limit),
-                answer ->
-                        new Answer(method, answer.status(), answer.status() == 200 ? answer.readAllBytes() : NOTHING));
+                (status, answer) -> new Answer(method, status, status == 200 ? answer.readAllBytes() : NOTHING));
     }
 
     private <T> T ask(Request request, HttpRequests.Reader<T> reader) throws BackupException, InterruptedException {
@@ -199,7 +197,8 @@ final class ServerStore implements TargetStore {
         if (failure instanceof ConnectException && message.contains("refused")) {
             return trouble.refused();
         }
-        String detail = target.scrubbed(message);
+        String detail = target.scrubbed(message).replaceAll("\\p{Cc}", " ");
+        detail = detail.substring(0, Math.min(detail.length(), LONGEST_DETAIL));
         return trouble.unreachable(
                 failure instanceof SSLException ? "TLS failed, perhaps it expects http: " + detail : detail);
     }

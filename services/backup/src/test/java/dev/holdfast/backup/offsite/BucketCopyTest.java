@@ -179,7 +179,7 @@ class BucketCopyTest {
                 .toList();
         try (Bucket store = new Bucket(bucket.place("", HOUR))) {
             List<String> versions = Parallel.map(paths, path -> store.put(path, Content.of("x"), null));
-            store.put("db/a%20letter%01%25", Content.of("x"), null);
+            store.put("db/a letter\u0001%", Content.of("x"), null);
 
             assertThat(TestBucket.versions(store).values().stream()
                             .flatMap(List::stream)
@@ -270,6 +270,6 @@ class BucketCopyTest {
     }
 
     private static CopyLimits limits(int files, long growthBytes) {
-        return new CopyLimits(files, growthBytes);
+        return new CopyLimits(files, growthBytes, Duration.ZERO);
     }
 }

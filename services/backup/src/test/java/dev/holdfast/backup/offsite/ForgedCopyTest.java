@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class ForgedCopyTest {
     }
 
     @Test
+    @Tag("long")
     void twoCopiesWithOneNameOrTimeAreReported() throws IOException {
         CopyPlace place = TestBucket.withLock().place("", Duration.ofHours(1));
         String real = put(place, "real", THEN, THEN);
@@ -64,6 +66,7 @@ class ForgedCopyTest {
     }
 
     @Test
+    @Tag("long")
     void aVersionIsReusedOnlyIfItHasTheContent() throws IOException {
         CopyPlace place = TestBucket.withLock().place("", Duration.ofHours(1));
         Content real = Content.of("real");

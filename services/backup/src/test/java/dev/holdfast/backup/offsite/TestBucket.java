@@ -48,10 +48,11 @@ public final class TestBucket {
         String name = "/bucket-" + BUCKETS.incrementAndGet();
         this.address = server + name;
         this.certificate = certificate;
-        try (S3Client s3 = new S3Client(place("", Duration.ZERO))) {
-            Map<String, String> lock = Map.of("x-amz-bucket-object-lock-enabled", Boolean.toString(hasLock));
-            s3.send(new S3Client.Request("PUT", name, Map.of(), lock, Content.NONE))
-                    .require("be made");
+        try (S3Connection connection = new S3Connection(place("", Duration.ZERO), _ -> {})) {
+            connection.call(
+                    "be made",
+                    s3 -> s3.createBucket(
+                            request -> request.bucket(name.substring(1)).objectLockEnabledForBucket(hasLock)));
         }
     }
 

@@ -55,7 +55,8 @@ final class BackupCopyFetch extends BackupCopyVerb {
         }
         Fetching.Result result;
         try (ProgressListener.Transfer transfer = progress().transfer()) {
-            result = new Fetching(place, folder, transfer, progress()).run(limit, sum);
+            result = new Fetching(place.with(place.limits().withLongRetries()), folder, transfer, progress())
+                    .run(limit, sum);
         }
         List<String> missing = result.missing();
         List<String> shown = missing.stream().limit(MISSING_SHOWN).toList();

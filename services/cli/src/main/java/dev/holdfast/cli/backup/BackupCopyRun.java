@@ -61,7 +61,7 @@ final class BackupCopyRun extends BackupCopyVerb {
 
     @Override
     int call(CopyPlace place) throws InterruptedException {
-        CopyLimits limits = place.limits();
+        CopyLimits limits = place.limits().withLongRetries();
         CopyPlace limited = place.with(acceptGrowth ? limits.withAnyGrowth() : limits);
         Copying.Result result;
         try (ProgressListener.Transfer transfer = progress().transfer()) {
