@@ -44,9 +44,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
 final class S3Connection implements AutoCloseable {
 
     /** So many of the longest names, escaped, fit in a page. */
-    static final int VERSIONS_IN_A_PAGE = 500;
+    static final int VERSIONS_IN_A_PAGE = 250;
 
-    private static final int MOST_PAGE_BYTES = 2 << 20;
+    private static final int MOST_PAGE_BYTES = 1 << 20;
     private static final int MOST_ANSWER_BYTES = 64 << 10;
     private static final Duration SMALL_REQUEST = Duration.ofMinutes(1);
     private static final long LEAST_BYTES_A_SECOND = 16 * 1024;

@@ -41,7 +41,7 @@ class EndlessAnswerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200, 2097152", "403, 65536"})
+    @CsvSource({"200, 1048576", "403, 65536"})
     void aListOrAnErrorOfABucketEndsAtItsLimit(int status, int limit) throws IOException {
         serve("HTTP/1.1 " + status + " X||<ListVersionsResult>", "<a/>");
         try (Bucket bucket = bucket()) {
