@@ -94,12 +94,14 @@ final class GroupLimit {
     }
 
     /** Never waits: it runs on one of the two threads that handle all requests. A client repeats what finds the list too old. */
-    private Optional<? extends Throwable> refusal(GroupCoordinator kafka, AuthorizableRequestContext context, String group) {
+    private Optional<? extends Throwable> refusal(
+            GroupCoordinator kafka, AuthorizableRequestContext context, String group) {
         synchronized (groups) {
             long now = System.nanoTime();
             if (now - askedNanos > BETWEEN_LISTS.toNanos()) {
                 askedNanos = now;
-                kafka.listGroups(context, new ListGroupsRequestData()).thenAcceptAsync(this::take, Thread::startVirtualThread);
+                kafka.listGroups(context, new ListGroupsRequestData())
+                        .thenAcceptAsync(this::take, Thread::startVirtualThread);
             }
             if (groups.containsKey(group)) {
                 return Optional.empty();
@@ -126,10 +128,15 @@ final class GroupLimit {
         if (answer.errorCode() != Errors.NONE.code()) {
             return;
         }
-        Set<String> listed = answer.groups().stream().map(ListGroupsResponseData.ListedGroup::groupId).filter(name -> name.startsWith(PREFIX)).collect(Collectors.toSet());
+        Set<String> listed = answer.groups().stream()
+                .map(ListGroupsResponseData.ListedGroup::groupId)
+                .filter(name -> name.startsWith(PREFIX))
+                .collect(Collectors.toSet());
         synchronized (groups) {
             listedNanos = System.nanoTime();
-            groups.entrySet().removeIf(each -> !listed.contains(each.getKey()) && listedNanos - each.getValue().nanos() > APPEARS_WITHIN.toNanos());
+            groups.entrySet()
+                    .removeIf(each -> !listed.contains(each.getKey())
+                            && listedNanos - each.getValue().nanos() > APPEARS_WITHIN.toNanos());
             listed.forEach(name -> groups.putIfAbsent(name, new Admitted("", listedNanos)));
         }
     }
