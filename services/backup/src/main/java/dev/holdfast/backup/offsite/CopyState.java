@@ -68,7 +68,7 @@ record CopyState(long atMillis, Kept manifest, List<Kept> files, Map<String, Lon
         }
         CopyStore.Stored own = newest.get().stored();
         Map<String, CopyStore.Stored> oldest =
-                Versions.oldest(store, newest.get().files());
+                ObjectVersions.oldest(store, newest.get().files());
         List<Kept> files = newest.get().files().stream()
                 .filter(file -> oldest.containsKey(file.path()))
                 .map(file -> new Kept(file, oldest.get(file.path()).version(), 0, false).asLost())

@@ -125,7 +125,7 @@ public final class Copying {
         last = extended(last, sender);
         last.write(file);
         progress.at("listing the copy", 0, 0);
-        Versions listed = Versions.list(store, last, most);
+        ObjectVersions listed = ObjectVersions.list(store, last, most);
         last = withoutLost(last, listed);
         last.write(file);
         if (last.manifest() != null) {
@@ -182,7 +182,7 @@ public final class Copying {
     }
 
     /** What the store has lost is sent again. */
-    private CopyState withoutLost(CopyState last, Versions listed) {
+    private CopyState withoutLost(CopyState last, ObjectVersions listed) {
         List<Kept> left = last.files().stream().filter(listed::has).toList();
         if (left.size() < last.files().size()) {
             warnings.accept("Warning: " + (last.files().size() - left.size()) + " files of the last copy are gone from "
@@ -192,7 +192,7 @@ public final class Copying {
         return new CopyState(last.atMillis(), manifest, left, last.unused());
     }
 
-    private List<Kept> send(CopyState last, Sender sender, Versions listed) throws IOException, InterruptedException {
+    private List<Kept> send(CopyState last, Sender sender, ObjectVersions listed) throws IOException, InterruptedException {
         Map<String, List<Kept>> before = last.files().stream()
                 .collect(Collectors.groupingBy(kept -> kept.file().repository()));
         CopyLimits limits = settings.place().limits();
@@ -253,7 +253,7 @@ public final class Copying {
     }
 
     /** Enters in the next state when each version that it does not use may go. Returns those that may go now. */
-    private List<Stored> retire(Versions listed, CopyState last, CopyState next, Instant until) {
+    private List<Stored> retire(ObjectVersions listed, CopyState last, CopyState next, Instant until) {
         Set<String> inUse = next.inUse().map(Kept::id).collect(Collectors.toSet());
         List<Stored> unused =
                 listed.all().filter(stored -> !inUse.contains(stored.id())).toList();

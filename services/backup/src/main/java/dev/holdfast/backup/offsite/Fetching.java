@@ -47,7 +47,7 @@ public record Fetching(CopyPlace place, Path folder, Progress progress, Consumer
             progress.at("listing the copy", 0, 0);
             Manifest manifest = choose(store, before, sha256);
             begin(manifest);
-            Map<String, Stored> oldest = Versions.oldest(store, manifest.files());
+            Map<String, Stored> oldest = ObjectVersions.oldest(store, manifest.files());
             AtomicLong done = new AtomicLong();
             List<Optional<String>> missing = Parallel.map(manifest.files(), file -> {
                 boolean isThere = fetch(store, file, oldest.get(file.path()));

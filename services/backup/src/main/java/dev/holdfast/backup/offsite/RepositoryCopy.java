@@ -52,14 +52,14 @@ final class RepositoryCopy {
     private final String name;
     private final Copying.Settings settings;
     private final Sender sender;
-    private final Versions versions;
+    private final ObjectVersions versions;
     private final Map<String, Kept> before;
     /** With what earlier attempts have sent. */
     private final Map<String, Kept> known;
 
     private final Set<String> damaged = new ConcurrentSkipListSet<>();
 
-    RepositoryCopy(String name, List<Kept> before, Copying.Settings settings, Sender sender, Versions versions) {
+    RepositoryCopy(String name, List<Kept> before, Copying.Settings settings, Sender sender, ObjectVersions versions) {
         this.name = name;
         this.settings = settings;
         this.sender = sender;

@@ -45,7 +45,7 @@ final class Sender {
     }
 
     /** What an interrupted run or an earlier target has sent is read back and locked again. */
-    Kept send(RepositoryFile file, Content content, Versions listed) throws IOException {
+    Kept send(RepositoryFile file, Content content, ObjectVersions listed) throws IOException {
         for (Stored stored : listed.of(file).limit(MOST_COMPARED).toList()) {
             if (store.sha256(stored).equals(Optional.of(content.sha256()))
                     && store.lock(stored.path(), stored.version(), until)) {

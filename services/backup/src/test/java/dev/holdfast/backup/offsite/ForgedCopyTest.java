@@ -77,10 +77,10 @@ class ForgedCopyTest {
             Sender sender = new Sender(bucket, Instant.now(), place.keep());
 
             String sent =
-                    sender.send(file, real, Versions.list(bucket, none, 10)).version();
+                    sender.send(file, real, ObjectVersions.list(bucket, none, 10)).version();
 
             assertThat(sent).isNotEqualTo(planted);
-            assertThat(sender.send(file, real, Versions.list(bucket, none, 10)).version())
+            assertThat(sender.send(file, real, ObjectVersions.list(bucket, none, 10)).version())
                     .isEqualTo(sent);
         }
     }

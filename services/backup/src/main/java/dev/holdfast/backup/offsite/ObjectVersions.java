@@ -15,19 +15,19 @@ import org.jspecify.annotations.NullMarked;
 
 /** The versions in a store that fit in memory. Whoever has the key can add any number of others. */
 @NullMarked
-final class Versions {
+final class ObjectVersions {
 
     private final Map<String, List<Stored>> byPath = new HashMap<>();
     private long room;
     private long leftOut;
 
-    private Versions() {}
+    private ObjectVersions() {}
 
     /** All versions that the state names, and others until there are that many. */
-    static Versions list(CopyStore store, CopyState state, int most) throws IOException {
+    static ObjectVersions list(CopyStore store, CopyState state, int most) throws IOException {
         Set<String> named = Stream.concat(state.inUse().map(Kept::id), state.unused().keySet().stream())
                 .collect(Collectors.toSet());
-        Versions versions = new Versions();
+        ObjectVersions versions = new ObjectVersions();
         versions.room = most - named.size();
         store.scan("", stored -> versions.add(stored, named.remove(stored.id())));
         return versions;
