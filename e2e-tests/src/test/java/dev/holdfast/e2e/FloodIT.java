@@ -196,7 +196,7 @@ class FloodIT {
         try {
             cluster.silenceAndKill(owner);
             cluster.await(
-                    "it starts elsewhere",
+                    "it answers elsewhere",
                     PATIENCE,
                     () -> cluster.runner().filter(node -> !node.equals(owner)).isPresent());
         } finally {
@@ -204,7 +204,7 @@ class FloodIT {
         }
         long millis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
         System.out.printf(
-                "measured: started elsewhere after %d ms, beside %d connections of strangers%n",
+                "measured: it answers elsewhere after %d ms, beside %d connections of strangers%n",
                 millis, flooding.get());
 
         cluster.awaitAnsweringElsewhere(owner);
