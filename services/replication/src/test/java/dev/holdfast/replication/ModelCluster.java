@@ -461,6 +461,7 @@ final class ModelCluster implements ModelNode.Context, AutoCloseable {
                     "refused"));
             return;
         }
+        judge.isPromoted(base);
         judge.boots(target, false);
         judge.bitmapIsKept(target);
         source.closeLink();
