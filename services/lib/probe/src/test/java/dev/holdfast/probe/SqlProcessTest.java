@@ -22,7 +22,8 @@ class SqlProcessTest {
     @Test
     void aDatabaseThatAnnouncesAGigabyteFailsOnlyItsOwnProbe() throws Exception {
         try (ServerSocket hostile = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> IntStream.range(0, 2).forEach(_ -> announce(hostile)));
+            // The probe asks twice.
+            IntStream.range(0, 2).forEach(_ -> Thread.ofVirtual().start(() -> announce(hostile)));
             String url =
                     "jdbc:postgresql://127.0.0.1:" + hostile.getLocalPort() + "/db?sslmode=disable&gssEncMode=disable";
 
