@@ -192,7 +192,8 @@ public final class Copying {
         return new CopyState(last.atMillis(), manifest, left, last.unused());
     }
 
-    private List<Kept> send(CopyState last, Sender sender, ObjectVersions listed) throws IOException, InterruptedException {
+    private List<Kept> send(CopyState last, Sender sender, ObjectVersions listed)
+            throws IOException, InterruptedException {
         Map<String, List<Kept>> before = last.files().stream()
                 .collect(Collectors.groupingBy(kept -> kept.file().repository()));
         CopyLimits limits = settings.place().limits();

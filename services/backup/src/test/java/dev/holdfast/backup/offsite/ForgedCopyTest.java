@@ -76,11 +76,12 @@ class ForgedCopyTest {
             String planted = bucket.putBackdated(file.path(), Content.of("fake"), THEN);
             Sender sender = new Sender(bucket, Instant.now(), place.keep());
 
-            String sent =
-                    sender.send(file, real, ObjectVersions.list(bucket, none, 10)).version();
+            String sent = sender.send(file, real, ObjectVersions.list(bucket, none, 10))
+                    .version();
 
             assertThat(sent).isNotEqualTo(planted);
-            assertThat(sender.send(file, real, ObjectVersions.list(bucket, none, 10)).version())
+            assertThat(sender.send(file, real, ObjectVersions.list(bucket, none, 10))
+                            .version())
                     .isEqualTo(sent);
         }
     }

@@ -82,10 +82,18 @@ public final class ConsoleCommand extends Verb implements TopCommand {
     private Path state;
 
     /** With these two, the package's unit runs its two processes. See {@link ConsoleCopies}. */
-    @Option(names = "--copy-files-to", paramLabel = "DIR", hidden = true)
+    @Option(
+            names = "--copy-files-to",
+            paramLabel = "DIR",
+            hidden = true,
+            description = "For the unit: serve nothing, and keep copies of what the console needs in this folder.")
     private Path copyTo;
 
-    @Option(names = "--use-copies-in", paramLabel = "DIR", hidden = true)
+    @Option(
+            names = "--use-copies-in",
+            paramLabel = "DIR",
+            hidden = true,
+            description = "For the unit: read the copies in this folder instead of the cluster's files.")
     private Path copiesIn;
 
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.replication.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.guest.GuestSpec;
+import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.replication.transport.Bandwidth;
@@ -52,6 +53,7 @@ class ReplicaServerTest {
                 .set(GuestSpec::name, Store.GUEST)
                 .set(GuestSpec::command, List.of("run"))
                 .set(GuestSpec::port, 9000)
+                .set(GuestSpec::probe, ProbeSpec.Tcp.DEFAULT)
                 .build();
         Map<String, GuestState> log = Map.of(
                 Store.GUEST, GuestState.declared(spec).edited(edit -> edit.runners = List.of(new Runner("a", Store.LIFE, 5))),
