@@ -7,6 +7,8 @@ import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.cluster.security.ClusterSecrets;
+import dev.holdfast.messaging.GatewayTopics;
+import dev.holdfast.messaging.security.AccessTopic;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
@@ -114,11 +116,11 @@ final class KafkaUi {
         return shown;
     }
 
-    /** The steps of Confluent's deserializer, which is no part of its client. The topics outside the catalogue are plain JSON. */
+    /** The steps of Confluent's deserializer, which is no part of its client. The access list and the feed are plain JSON. */
     private void show(ConsumerRecord<byte[], byte[]> record) throws IOException, RestClientException {
         String where = record.topic() + " at " + record.offset();
         byte[] value = record.value();
-        if (TopicCatalogue.named(record.topic()).isEmpty()) {
+        if (List.of(AccessTopic.NAME, GatewayTopics.FEED).contains(record.topic())) {
             assertThat(new ObjectMapper().readTree(value).isObject()).as(where).isTrue();
             return;
         }
