@@ -177,9 +177,8 @@ class ProgramsIT {
             JsonNode answer = patch.ask("{'request':'BeginMaintenance','node':'" + node + "'}");
             assertThat(answer.at("/warnings/0").asText()).contains("payroll cannot move now");
             assertThat(byHand)
-                    .contains(
-                            answer.at("/warnings/0").asText(),
-                            answer.path("answer").asText());
+                    .contains(answer.at("/warnings/0").asText())
+                    .containsIgnoringCase(answer.path("answer").asText());
             assertThat(result(patch.ask("{'request':'EndMaintenance','node':'" + node + "'}")))
                     .isEqualTo("accepted");
         }

@@ -40,9 +40,10 @@ public final class FixedHardware {
                 .map(NodeState::host)
                 .filter(Objects::nonNull)
                 .toList();
+        GuestSpec owned = withUser(context, spec, before, state);
         GuestSpec withCpu = ProcessorChoice.declared(
-                withUser(context, spec, before, state),
-                ProcessorChoice.ofFile(spec, before, ProcessorChoice.nodesForGuests(state)),
+                owned,
+                ProcessorChoice.ofFile(owned, before, ProcessorChoice.nodesForGuests(state)),
                 state,
                 context::say);
         GuestSpec fixed =
