@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What is known of live files beside a reference, so that a file that still looks as described need not be read again.
  *
- * @param files as they looked, quiet, when they were compared with the reference
+ * @param files as they looked, quiet, when they were compared with the reference; in the order of a {@link LiveTree}
  * @param changes what was found then, kept in the same scratch file; no entry for a file that is as in the reference
  */
 public record Known(Map<String, LiveFile> files, Map<String, Map<Integer, Change>> changes) {

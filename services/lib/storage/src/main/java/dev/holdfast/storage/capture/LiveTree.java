@@ -46,6 +46,18 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
     /** Blocks are counted in 31 bits. */
     private static final long LARGEST_FILE = (long) Integer.MAX_VALUE * Blocks.BLOCK;
 
+    private static final int NAMES_PER_BATCH = 8000;
+
+    /** Leaves names out of a walk. */
+    interface NameFilter {
+        /**
+         * The names that the walk is to describe.
+         *
+         * @param folder the descriptor of the folder with that path
+         */
+        List<String> changed(int folder, String path, List<String> names) throws IOException;
+    }
+
     public static LiveTree read(Path live, PauseLimit limit) throws IOException {
         return read(live, Form.COMPLETE, Map.of(), limit);
     }
@@ -90,7 +102,14 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
     public static LiveTree read(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, long mostData, Set<String> images)
             throws IOException {
         try (FileCalls calls = new FileCalls()) {
-            return new Walk(live, form, known, limit, calls, mostData, images).walk();
+            return new Walk(live, form, known, limit, calls, mostData, images).walk((_, _, names) -> names);
+        }
+    }
+
+    static LiveTree read(Path live, Form form, Map<String, LiveFile> known, PauseLimit limit, Set<String> images, NameFilter filter)
+            throws IOException {
+        try (FileCalls calls = new FileCalls()) {
+            return new Walk(live, form, known, limit, calls, Long.MAX_VALUE, images).walk(filter);
         }
     }
 
@@ -124,7 +143,7 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
             this.mostData = mostData;
         }
 
-        LiveTree walk() throws IOException {
+        LiveTree walk(NameFilter filter) throws IOException {
             String root = LiveInput.absolute(live);
             Status status = calls.status(FileCalls.ABSOLUTE, root);
             tree.others.add(new Directory("", LiveFile.attributes(status, LiveFile.extended(calls, root, false))));
@@ -135,19 +154,19 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
                     levels.pop();
                 } else if (others.get(levels.peek().nextInt()) instanceof Directory folder) {
                     int first = others.size();
-                    readFolder(folder.path());
+                    readFolder(folder.path(), filter);
                     levels.push(IntStream.range(first, others.size()).iterator());
                 }
             }
             return tree;
         }
 
-        private void readFolder(String folder) throws IOException {
+        private void readFolder(String folder, NameFilter filter) throws IOException {
             try {
                 int named = LiveInput.named(calls, live, folder);
                 try {
                     String before = "";
-                    for (String name : sorted(named, folder)) {
+                    for (String name : sorted(named, folder, filter)) {
                         limit.check();
                         // A name that is deleted and made again meanwhile may be listed twice.
                         if (!name.equals(before)) {
@@ -165,10 +184,11 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
             }
         }
 
-        private Iterable<String> sorted(int named, String folder) throws IOException {
+        private Iterable<String> sorted(int named, String folder, NameFilter filter) throws IOException {
             int open = calls.reopen(named, folder);
             try {
                 SortedNames sorted = new SortedNames();
+                List<String> batch = new ArrayList<>();
                 calls.names(open, folder, name -> {
                     limit.check();
                     if (++names >= ManifestFormat.MAX_ENTRIES) {
@@ -176,8 +196,13 @@ public record LiveTree(List<Entry> others, Map<String, LiveFile> files, Map<Stri
                                 + "delete files, or keep its volumes on ZFS");
                     }
                     charge(folder.length() + name.length());
-                    sorted.add(name);
+                    batch.add(name);
+                    if (batch.size() == NAMES_PER_BATCH) {
+                        filter.changed(named, folder, batch).forEach(sorted::add);
+                        batch.clear();
+                    }
                 });
+                filter.changed(named, folder, batch).forEach(sorted::add);
                 return sorted.sorted();
             } finally {
                 FileCalls.close(open);

@@ -66,9 +66,19 @@ public final class PausedCapture {
 
     /** Compares while the guest stands still. */
     public Capture compare(Pause pause, Duration maxPause, Scratch scratch) throws IOException {
-        return standStill.read(pause, maxPause, limit -> new Comparison(
-                        path -> LiveInput.open(live, path), reference, scratch, limit)
-                .capture(names(limit), known, workers));
+        try (UnchangedFiles unchanged = UnchangedFiles.of(known, this::needsNoReading, workers)) {
+            Capture changed = standStill.read(pause, maxPause, limit -> new Comparison(
+                            path -> LiveInput.open(live, path), reference, scratch, limit)
+                    .capture(LiveTree.read(live, form, known.files(), limit, images, unchanged), known, workers));
+            return unchanged.addTo(changed);
+        }
+    }
+
+    private boolean needsNoReading(LiveFile file) {
+        String path = file.path();
+        return !images.contains(path)
+                && EntryRules.whyUnsuitable(form, path).isEmpty()
+                && (known.changes(path).isPresent() || reference.file(path).isPresent());
     }
 
     private LiveTree names(PauseLimit limit) throws IOException {
@@ -109,16 +119,19 @@ public final class PausedCapture {
     public Capture cloneThenCompare(Pause pause, Duration maxPause, Scratch scratch) throws IOException {
         Files.createDirectory(clones);
         Map<String, String> clonesByPath = new SpillMap<>(Codec.TEXT);
-        LiveTree tree = standStill.read(pause, maxPause, limit -> {
-            LiveTree names = names(limit);
-            for (LiveFile file : names.files().values()) {
-                limit.check();
-                if (!known.holds(file)) {
-                    cloneFile(file.path(), Integer.toString(clonesByPath.size()), clonesByPath, names.leftOut());
+        LiveTree tree;
+        try (UnchangedFiles unchanged = UnchangedFiles.of(known, this::needsNoReading, workers)) {
+            tree = unchanged.addTo(standStill.<LiveTree>read(pause, maxPause, limit -> {
+                LiveTree names = LiveTree.read(live, form, known.files(), limit, images, unchanged);
+                for (LiveFile file : names.files().values()) {
+                    limit.check();
+                    if (!known.holds(file)) {
+                        cloneFile(file.path(), Integer.toString(clonesByPath.size()), clonesByPath, names.leftOut());
+                    }
                 }
-            }
-            return names;
-        });
+                return names;
+            }));
+        }
         return new Comparison(path -> openClone(path, clonesByPath), reference, scratch, PauseLimit.none())
                 .capture(tree, known, workers);
     }

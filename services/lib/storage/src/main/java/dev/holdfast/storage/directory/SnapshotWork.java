@@ -78,6 +78,9 @@ final class SnapshotWork {
     /** As much as this is read in the pause without anybody noticing. */
     private static final long SOON_READ = 16L * 1024 * 1024;
 
+    /** Opening or cloning a file takes about as long as reading this much. */
+    private static final long COST_OF_A_FILE = 32L * 1024;
+
     private static final int MOST_DRAFTS = 3;
     private static final int MOST_NAMED = 3;
 
@@ -205,12 +208,12 @@ final class SnapshotWork {
             warmUp(tree, workers);
         }
         long before = Long.MAX_VALUE;
-        for (long left = unread(tree); !reflink && left > SOON_READ && left <= before / 2; left = unread(tree)) {
+        for (long left = unread(tree); left > SOON_READ && left <= before / 2; left = unread(tree)) {
             Capture capture = new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
                     .capture(tree, known, workers);
             known = new Known(capture.stable(quiet), capture.changes());
             tree = syncedTree();
-            if (disks.isEmpty() && restless(capture, tree) > WORTH_A_DRAFT && drafts < MOST_DRAFTS) {
+            if (!reflink && disks.isEmpty() && restless(capture, tree) > WORTH_A_DRAFT && drafts < MOST_DRAFTS) {
                 draft(capture);
             }
             before = left;
@@ -227,11 +230,11 @@ final class SnapshotWork {
         scratch = nextScratch();
     }
 
-    /** Bytes of the files that would have to be read in the pause. */
+    /** The work that is left for the pause, in bytes to read. */
     private long unread(LiveTree tree) {
         return tree.files().values().stream()
                 .filter(file -> !known.holds(file))
-                .mapToLong(LiveFile::size)
+                .mapToLong(file -> COST_OF_A_FILE + (reflink ? 0 : file.size()))
                 .sum();
     }
 

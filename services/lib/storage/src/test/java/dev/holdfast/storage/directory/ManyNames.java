@@ -44,8 +44,9 @@ final class ManyNames {
         owner.driver.create(Store.GUEST);
         fill();
         done("make the files");
-        StoredSnapshot first = snapshot(1).snapshot();
-        done("first snapshot");
+        SnapshotOutcome.Taken initial = snapshot(1);
+        StoredSnapshot first = initial.snapshot();
+        done("first snapshot, with a pause of " + initial.pause().toMillis() + " ms");
         send(Optional.empty(), first);
         done("first replica");
         Files.writeString(owner.live().resolve("spool/mail-10"), "changed");
@@ -81,7 +82,7 @@ final class ManyNames {
         }
     }
 
-    /** As of a guest that is stopped, for which the pause has no limit. */
+    /** The pause has no limit here, so that a slow host prints it and does not fail. */
     private SnapshotOutcome.Taken snapshot(long sequence) {
         SnapshotOutcome outcome = owner.driver.snapshot(new SnapshotRequest(
                 Store.GUEST,
