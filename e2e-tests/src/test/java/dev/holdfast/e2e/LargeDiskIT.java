@@ -3,6 +3,7 @@ package dev.holdfast.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.holdfast.backup.TestTarget;
 import dev.holdfast.core.event.NodeEvent;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
@@ -13,6 +14,7 @@ import dev.holdfast.setup.local.Blueprint;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.storage.staging.StagedVolume;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,42 +43,115 @@ class LargeDiskIT {
     private static final String GUEST = "large";
 
     private final SplittableRandom random = new SplittableRandom(33);
+    private final CRC32C stagedData = new CRC32C();
     private TestCluster cluster;
 
-    @Test
-    void timeFollowsWhatWasWritten() throws Exception {
+    private void addMachine() throws Exception {
         String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image"))
                 .lines()
                 .toList()
                 .getLast();
+        stage(Path.of(image));
+        cluster.holdfast(
+                0,
+                "guest",
+                "add",
+                Files.writeString(cluster.folder().resolve("large.yaml"), """
+                name: large
+                machine: {memory: 192MiB, accelerator: emulated, agent: true,
+                  disks: [{file: system.raw}], network: [{forward: {8080: 80}}]}
+                port: 8080
+                probe: {kind: http, path: /}
+                replication: {interval: 1h, targets: [a, b]}
+                nodes: {preferred: [a]}
+                """).toString());
+    }
+
+    @Test
+    void aFirstReplicaGoesOnAfterItsTargetWasKilled() throws Exception {
+        try (TestCluster own = TestCluster.ofItsOwn("cut", Blueprint.of(3, "default"), _ -> {})) {
+            cluster = own;
+            addMachine();
+            Path pages = volume("b").resolve("images/system.raw");
+            // The data begins at 1 GiB.
+            Path cutAt = pages.resolve(Long.toString(((1L << 30) + DATA * 9 / 10) / (64 * MIB)));
+            cluster.await("nine tenths", WITHIN, () -> Files.exists(cutAt));
+            cluster.kill("b");
+            assertThat(volume("b").resolve("replicas")).doesNotExist();
+
+            cluster.start("b");
+            awaitReplica("b", 0);
+
+            Matcher sent = Pattern.compile("\"target\":\"b\".*?\"bytes\":(\\d+)")
+                    .matcher(cluster.holdfast(0, "replicas", GUEST, "-o", "json"));
+            assertThat(sent.find()).isTrue();
+            long again = Long.parseLong(sent.group(1));
+            System.out.printf("| %d GiB | sent after a cut at 90 %% | %d MiB |%n", DATA >> 30, again / MIB);
+            assertThat(again).isBetween(DATA / 20, DATA / 5);
+            cluster.holdfast(0, "guest", "switchover", GUEST, "--to", "b", "--cold", "--wait", "--timeout", "10m");
+            assertThat(crc(volume("b").resolve("live/system.raw"))).isEqualTo(stagedData.getValue());
+        }
+    }
+
+    private static long crc(Path disk) throws IOException {
+        CRC32C sum = new CRC32C();
+        try (InputStream in = Files.newInputStream(disk)) {
+            in.skipNBytes(1 << 30);
+            for (long done = 0; done < DATA; done += MIB) {
+                sum.update(in.readNBytes(MIB));
+            }
+        }
+        return sum.getValue();
+    }
+
+    /** What reads the whole disk. The backups need a fifth time the data. */
+    @Test
+    void aFirstReplicaACrashAndTwoBackups() throws Exception {
+        try (TestCluster own = TestCluster.ofItsOwn("whole", Blueprint.of(3, "default"), _ -> {})) {
+            cluster = own;
+            addMachine();
+            measure("first replica", () -> awaitReplica("b", 0));
+            awaitStandby();
+            long crashed = epoch();
+            String run = cluster.processes().folder().node("a").run().toString();
+            ProcessHandle qemu = ProcessHandle.allProcesses()
+                    .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                    .filter(process -> process.info().commandLine().orElse("").contains(run))
+                    .findFirst()
+                    .orElseThrow();
+            measure("crash, until replicated", () -> {
+                qemu.destroyForcibly();
+                awaitReplica("b", crashed);
+            });
+            Path vault = TestTarget.create().writeFile(cluster.folder().resolve("vault.yaml"));
+            cluster.holdfast(0, "backup", "target", "set", vault.toString(), "--force");
+            measure("first backup", () -> {
+                cluster.holdfast(0, "guest", "set", GUEST, "backup.to=vault", "backup.prove=none");
+                cluster.await(
+                        "a backup",
+                        WITHIN,
+                        () -> !guest().orElseThrow().backupsOrNone().recent().isEmpty());
+            });
+            write(1);
+            measure("second backup", () -> cluster.holdfast(0, "backup", "now", GUEST));
+        }
+    }
+
+    private void awaitStandby() {
+        cluster.await("the standby", WITHIN, () -> DiskUsage.of(volume("b"), 0).get(volume("b")) >= 2 * DATA);
+    }
+
+    @Test
+    void timeFollowsWhatWasWritten() throws Exception {
         try (TestCluster own = TestCluster.ofItsOwn("beside", Blueprint.of(3, "default"), _ -> {})) {
             cluster = own;
-            stage(Path.of(image));
-            cluster.holdfast(
-                    0,
-                    "guest",
-                    "add",
-                    Files.writeString(cluster.folder().resolve("large.yaml"), """
-                    name: large
-                    machine: {memory: 192MiB, accelerator: emulated, agent: true,
-                      disks: [{file: system.raw}], network: [{forward: {8080: 80}}]}
-                    port: 8080
-                    probe: {kind: http, path: /}
-                    replication: {interval: 1h, targets: [a, b]}
-                    nodes: {preferred: [a]}
-                    """)
-                            .toString());
+            addMachine();
             measure(
                     "first snapshot",
                     () -> cluster.await(
                             "a snapshot", WITHIN, () -> Files.exists(volume("a").resolve("snapshots"))));
             measure("first transfer", () -> awaitReplica("b", 0));
-            measure(
-                    "standby image",
-                    () -> cluster.await(
-                            "the standby",
-                            WITHIN,
-                            () -> DiskUsage.of(volume("b"), 0).get(volume("b")) >= 2 * DATA));
+            measure("standby image", this::awaitStandby);
             for (int round = 1; round <= 3; round++) {
                 write(round);
                 measure("increment of 50 MiB", () -> cluster.holdfast(0, "replicate", "now", GUEST));
@@ -120,6 +198,7 @@ class LargeDiskIT {
             for (long done = 0; done < DATA; done += MIB) {
                 random.nextBytes(piece);
                 file.write(piece);
+                stagedData.update(piece);
             }
         }
         Path copy = cluster.folder().resolve("converted.raw");

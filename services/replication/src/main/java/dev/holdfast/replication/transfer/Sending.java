@@ -76,6 +76,7 @@ final class Sending {
         }
         Thread.ofVirtual().name("send-answers").start(() -> readAnswers(in, watch));
         try (Increment increment = increment(accept)) {
+            noteUnderWay(increment);
             Chunks.Out chunks = new Chunks.Out(out, new Pacing(bandwidth, config.stallLimit()), bytes -> {
                 sent = bytes;
                 if (!bandwidth.isLimited()) {
@@ -92,6 +93,14 @@ final class Sending {
             return conclude(verdict, increment, chunks.bytes(), Duration.ofNanos(System.nanoTime() - start));
         } catch (NoSuchFileException gone) {
             return new SendOutcome.Failed(SendOutcome.Reason.NOTHING_TO_SEND, gone.getMessage());
+        }
+    }
+
+    private void noteUnderWay(Increment increment) {
+        try {
+            driver.noteUnderWay(hello.volume(), hello.target(), increment);
+        } catch (IOException notWritable) {
+            // The last copy of a full or failing disk must still leave it.
         }
     }
 

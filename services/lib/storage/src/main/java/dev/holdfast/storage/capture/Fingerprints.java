@@ -1,5 +1,13 @@
 package dev.holdfast.storage.capture;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A table of 64-bit fingerprints, each with the number under which it was added. It takes 17 bytes for each, outside the heap. One
  * thread fills it, and then several may search it.
@@ -10,6 +18,7 @@ final class Fingerprints implements AutoCloseable {
     private final MemorySegment values;
     /** Open addressing. A slot holds a number plus one, or zero if it is free. */
     private final MemorySegment slots;
+
     private final MemorySegment marks;
     private final long slotCount;
 

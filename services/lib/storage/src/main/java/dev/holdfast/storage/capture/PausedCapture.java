@@ -2,6 +2,7 @@ package dev.holdfast.storage.capture;
 
 import dev.holdfast.host.file.Names;
 import dev.holdfast.host.file.Workers;
+import dev.holdfast.storage.manifest.EntryRules;
 import dev.holdfast.storage.manifest.Form;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.spill.Codec;

@@ -1,5 +1,22 @@
 package dev.holdfast.storage.capture;
 
+import dev.holdfast.host.file.FileCalls;
+import dev.holdfast.host.file.Workers;
+import dev.holdfast.storage.manifest.Attributes;
+import dev.holdfast.storage.spill.SpillMap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the pause short in a volume with many files. Before the pause, each known file gets a fingerprint of its path and status. In
  * the pause, a name with such a fingerprint costs one statx(2) on any of the workers, and is left out of the tree. After the pause, those
@@ -12,8 +29,8 @@ final class UnchangedFiles implements LiveTree.NameFilter, AutoCloseable {
     private static final int NAMES_PER_TASK = 250;
 
     /** The order of {@link LiveTree#files()}: by folder, parents first, and then by name. */
-    private static final Comparator<String> TREE_ORDER = Comparator.comparing(
-                    (String path) -> path.substring(0, path.lastIndexOf('/') + 1).replace('/', '\0'))
+    private static final Comparator<String> TREE_ORDER = Comparator.comparing((String path) ->
+                    path.substring(0, path.lastIndexOf('/') + 1).replace('/', '\0'))
             .thenComparing(Comparator.naturalOrder());
 
     private final long seed = ThreadLocalRandom.current().nextLong();

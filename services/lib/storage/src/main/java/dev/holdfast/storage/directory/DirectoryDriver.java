@@ -6,6 +6,7 @@ import dev.holdfast.storage.capture.ChangeNotes;
 import dev.holdfast.storage.capture.ImageScan;
 import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.Reflink;
+import dev.holdfast.storage.image.Position;
 import dev.holdfast.storage.image.Standby;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
@@ -22,6 +23,7 @@ import dev.holdfast.storage.volume.Increment;
 import dev.holdfast.storage.volume.LiveOrigin;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.ReceiveOutcome;
+import dev.holdfast.storage.volume.Resumable;
 import dev.holdfast.storage.volume.RunningDisks;
 import dev.holdfast.storage.volume.Scrub;
 import dev.holdfast.storage.volume.SnapshotOutcome;
@@ -51,6 +53,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Volumes as plain directories, on any file system that has hard links. See the package description for the layout. */
@@ -61,6 +65,9 @@ public final class DirectoryDriver implements VolumeDriver {
 
     /** For a machine whose firmware writes just at the moment of its snapshot. */
     private static final int MOST_ATTEMPTS = 3;
+
+    /** The base, the image and its pages, as {@link CutReceive} offers them. */
+    private static final Pattern RESUME_TOKEN = Pattern.compile("(\\S+) (\\d{1,9}) (\\d{1,9})");
 
     private final Path folder;
     private final boolean reflink;
@@ -287,6 +294,7 @@ public final class DirectoryDriver implements VolumeDriver {
         if (newest.isPresent() && !request.isNewerThan(newest.get().snapshot())) {
             return new Dropped(Reason.NOT_NEWER, Duration.ZERO, "there is a snapshot of " + newest.get().snapshot());
         }
+        volume.cut.discard();
         String base = newest.map(StoredSnapshot::id).orElse("");
         Optional<Stored> stored = volume.use(base);
         try (Closeable _ = volume.images.lock()) {
@@ -351,6 +359,40 @@ public final class DirectoryDriver implements VolumeDriver {
     public Increment increment(String guest, Optional<String> common, String snapshot) throws IOException {
         GuestVolume volume = volume(guest);
         Optional<String> base = common.isPresent() && volume.hasSoundIndexes(volume.imagesOf(common.get())) ? common : Optional.empty();
+        return increment(volume, base, snapshot, Position.START);
+    }
+
+    @Override
+    public Optional<Resumable> resumable(String guest) throws IOException {
+        return volume(guest).cut.offer();
+    }
+
+    @Override
+    public Optional<Increment> resume(String guest, Resumable rest) throws IOException {
+        GuestVolume volume = volume(guest);
+        Matcher token = RESUME_TOKEN.matcher(rest.token());
+        if (!token.matches()) {
+            return Optional.empty();
+        }
+        Optional<String> base = Optional.of(token.group(1)).filter(id -> !id.equals(CutReceive.NO_BASE));
+        for (String id : Stream.concat(base.stream(), Stream.of(rest.snapshot())).toList()) {
+            // A damaged snapshot would fail at the same block each time.
+            if (find(guest, id).isEmpty() || volume.isSuspect(id)) {
+                return Optional.empty();
+            }
+        }
+        Position from = new Position(Integer.parseInt(token.group(2)), Integer.parseInt(token.group(3)), 0);
+        return Optional.of(increment(volume, base, rest.snapshot(), from));
+    }
+
+    @Override
+    public void noteUnderWay(String guest, String node, Increment increment) throws IOException {
+        if (increment.length().orElse(0) > (long) Entry.Image.PAGE * Blocks.BLOCK) {
+            new Retention(volume(guest)).noteUnderWay(node, increment.snapshot().id());
+        }
+    }
+
+    private Increment increment(GuestVolume volume, Optional<String> base, String snapshot, Position position) throws IOException {
         Optional<Stored> storedBase = Optional.empty();
         if (base.isPresent()) {
             storedBase = Optional.of(volume.use(base.get()).orElseThrow(() -> Failure.noSnapshot(base.get())));
@@ -361,7 +403,7 @@ public final class DirectoryDriver implements VolumeDriver {
             throw Failure.noSnapshot(snapshot);
         }
         Optional<Stored> from = storedBase;
-        return Spill.within(folder, () -> new DirectoryIncrement(volume, stored.get(), from));
+        return Spill.within(folder, () -> new DirectoryIncrement(volume, stored.get(), from, position));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.holdfast.storage.directory;
 
 import dev.holdfast.storage.image.ImageDelta;
+import dev.holdfast.storage.image.Position;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Reference;
 import dev.holdfast.storage.manifest.Stored;
@@ -33,7 +34,7 @@ final class DirectoryIncrement implements Increment {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Both snapshots are in use by this increment, which releases them. */
-    DirectoryIncrement(GuestVolume volume, Stored stored, Optional<Stored> base) throws IOException {
+    DirectoryIncrement(GuestVolume volume, Stored stored, Optional<Stored> base, Position from) throws IOException {
         this.volume = volume;
         this.stored = stored;
         this.base = base.map(found -> found.manifest().snapshot().id());
@@ -42,7 +43,7 @@ final class DirectoryIncrement implements Increment {
             this.manifestBytes = Files.size(manifest);
             this.summary = stored.manifest().summary();
             this.missing = new MissingBlocks(base.map(Reference::of).orElse(Reference.NOTHING), stored.manifest());
-            this.images = ImageDelta.of(volume.images, base, stored.manifest());
+            this.images = from.rest(ImageDelta.of(volume.images, base, stored.manifest()));
             this.imageBytes = ImageDelta.size(images).streamBytes();
         } catch (IOException | UncheckedIOException unreadable) {
             close();

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What the directory driver keeps in memory of one guest. Nothing here is needed after a restart. */
 final class GuestVolume {
@@ -28,6 +29,7 @@ final class GuestVolume {
     final VolumeLayout layout;
     final SnapshotStore store;
     final ImageStore images;
+    final CutReceive cut = new CutReceive(this);
 
     /** Id of the snapshot that the standby images hold. Retention keeps it, so that their next update is small. */
     volatile String standby = "";
@@ -52,7 +54,8 @@ final class GuestVolume {
     GuestVolume(VolumeLayout layout) {
         this.layout = layout;
         this.store = new SnapshotStore(layout);
-        this.images = new ImageStore(layout, () -> tracked.values().stream().map(each -> each.scan().from()).toList());
+        this.images = new ImageStore(layout,
+                () -> Stream.concat(tracked.values().stream().map(each -> each.scan().from()), cut.arrived().stream()).toList());
     }
 
     /** Null if that disk has none. */

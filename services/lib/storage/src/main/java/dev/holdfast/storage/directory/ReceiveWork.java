@@ -4,6 +4,7 @@ import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.IncrementFormat.Head;
 import dev.holdfast.storage.image.ImageDelta;
+import dev.holdfast.storage.image.Position;
 import dev.holdfast.storage.manifest.BlockSource;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.InvalidManifest;
@@ -24,6 +25,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Receives one increment into a directory of its own, which becomes a replica by its last step. */
@@ -44,6 +46,20 @@ final class ReceiveWork {
     }
 
     ReceiveOutcome receive(long greatestEpoch) {
+        ReceiveOutcome outcome = tryReceive(greatestEpoch);
+        // A node that stops interrupts the receive, which may look like an error of the disk.
+        boolean mayGoOn = outcome instanceof Failed failed && (failed.reason() == Reason.CUT || failed.reason() == Reason.IO);
+        if (!mayGoOn) {
+            try {
+                volume.cut.discard();
+            } catch (IOException e) {
+                // The next receive tries again, and fails with the reason if it cannot.
+            }
+        }
+        return outcome;
+    }
+
+    private ReceiveOutcome tryReceive(long greatestEpoch) {
         try {
             FileTree.delete(work);
             steps.reached(Steps.Step.RECEIVE_STARTED);
@@ -100,9 +116,16 @@ final class ReceiveWork {
                 IncrementFormat.readBlock(stream, Blocks.length(file.size(), block), into);
         TreeBuilder builder = new TreeBuilder(new PartTree(work.resolve("tree")), base, blocks, steps, new PendingSync(work));
         builder.build(manifest.entries());
+        String baseId = stored.map(found -> found.manifest().snapshot().id()).orElse(CutReceive.NO_BASE);
+        // Before the lock, whose sweep then frees the pages of another increment.
+        volume.cut.positionOf(manifest.snapshot().id(), baseId);
         try (Closeable _ = manifest.images().isEmpty() ? null : volume.images.lock()) {
-            for (ImageDelta image : ImageDelta.of(volume.images, stored, manifest)) {
-                bytes += image.receive(stream, steps);
+            List<ImageDelta> images =
+                    volume.cut.positionOf(manifest.snapshot().id(), baseId).rest(ImageDelta.of(volume.images, stored, manifest));
+            for (int each = 0; each < images.size(); each++) {
+                int image = each;
+                bytes += images.get(image).receive(
+                        stream, steps, (pages, dataBytes) -> volume.cut.advance(manifest, baseId, new Position(image, pages, dataBytes)));
             }
             IncrementFormat.expectEnd(stream);
             builder.sync();

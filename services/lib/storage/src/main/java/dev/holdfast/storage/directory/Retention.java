@@ -16,6 +16,9 @@ import java.util.Set;
 /** Decides which snapshots of a guest may go. */
 final class Retention {
 
+    /** No node's name has this character. */
+    private static final String UNDER_WAY = "+sending";
+
     private final GuestVolume volume;
 
     Retention(GuestVolume volume) {
@@ -23,10 +26,19 @@ final class Retention {
     }
 
     void noteCommon(String node, String snapshot) throws IOException {
+        note(node, "", snapshot);
+        Files.deleteIfExists(volume.layout.common().resolve(node + UNDER_WAY));
+    }
+
+    void noteUnderWay(String node, String snapshot) throws IOException {
+        note(node, UNDER_WAY, snapshot);
+    }
+
+    private void note(String node, String suffix, String snapshot) throws IOException {
         VolumeName.require("node", node);
         synchronized (volume) {
             Path common = Durable.createDirectory(volume.layout.common());
-            Durable.replace(common.resolve(node), snapshot.getBytes(StandardCharsets.US_ASCII));
+            Durable.replace(common.resolve(node + suffix), snapshot.getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -8,6 +8,8 @@
  * volumes/&lt;guest&gt;/snapshots/&lt;id&gt;/     taken here      manifest + tree/
  * volumes/&lt;guest&gt;/replicas/&lt;id&gt;/      received here   manifest + tree/
  * volumes/&lt;guest&gt;/common/&lt;node&gt;       id of the newest snapshot that node is known to hold too
+ * volumes/&lt;guest&gt;/common/&lt;node&gt;+sending   id of a large snapshot that is on its way there
+ * volumes/&lt;guest&gt;/resume/&lt;id&gt;/        how far a large receive has come
  * volumes/&lt;guest&gt;/prepared/&lt;id&gt;/      a clone made ahead of a promotion
  * volumes/&lt;guest&gt;/aside/&lt;name&gt;/       a superseded live, kept
  * volumes/&lt;guest&gt;/disks/              what QEMU copies of a running machine's disks, for the time of a snapshot

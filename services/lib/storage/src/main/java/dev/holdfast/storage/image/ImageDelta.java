@@ -92,7 +92,7 @@ public record ImageDelta(ImageStore store, Image base, Image image) {
      *
      * @return the bytes of data that came
      */
-    public long receive(InputStream stream, Steps steps) throws IOException {
+    public long receive(InputStream stream, Steps steps, ImageWriter.Progress progress) throws IOException {
         if (image.dataBytes() > base.dataBytes()) {
             store.requireRoom(image.dataBytes() - base.dataBytes());
         }
@@ -100,7 +100,7 @@ public record ImageDelta(ImageStore store, Image base, Image image) {
         ByteBuffer bytes = ByteBuffer.allocate(Blocks.BLOCK);
         long received = 0;
         int last = END;
-        try (ImageWriter writer = new ImageWriter(store, base, steps)) {
+        try (ImageWriter writer = new ImageWriter(store, base, steps, progress)) {
             for (int block = fill(stream, head).getInt(0);
                     block != END;
                     block = fill(stream, head).getInt(0)) {

@@ -112,6 +112,11 @@ public final class ImageStore {
         }
     }
 
+    /** Whether each of its pages has an index here. */
+    public boolean hasIndexes(Image image) {
+        return indexes(image).allMatch(Files::exists);
+    }
+
     /** A node that receives asks for such an image whole, which heals the damage. */
     public boolean isSuspect(Image image) {
         return !suspect.isEmpty() && indexes(image).anyMatch(suspect::contains);

@@ -33,6 +33,7 @@ public final class ImageWriter implements Closeable {
     private final Image base;
     private final ImageReader before;
     private final Steps steps;
+    private final Progress progress;
     private final long version = VERSIONS.nextLong() | 1;
     private final Map<Integer, BlockHash> changed = new HashMap<>();
     private final Set<Path> unsynced = new HashSet<>();
@@ -44,8 +45,19 @@ public final class ImageWriter implements Closeable {
     private BitSet used;
     private BlockFile data;
 
+    /** Hears how much of a large image is durable. */
+    public interface Progress {
+        /** @param dataBytes of the image with that many pages new, and the others as in the base */
+        void synced(int pages, long dataBytes) throws IOException;
+    }
+
     /** @param base no larger than the image that is made */
     public ImageWriter(ImageStore store, Image base, Steps steps) throws IOException {
+        this(store, base, steps, (_, _) -> {});
+    }
+
+    ImageWriter(ImageStore store, Image base, Steps steps, Progress progress) throws IOException {
+        this.progress = progress;
         store.create();
         this.store = store;
         this.base = base;
@@ -155,6 +167,7 @@ public final class ImageWriter implements Closeable {
         steps.reached(Steps.Step.PART_WRITTEN);
         if (unsyncedBytes >= SYNC_EVERY) {
             sync();
+            progress.synced(number + 1, dataBytes);
         }
     }
 

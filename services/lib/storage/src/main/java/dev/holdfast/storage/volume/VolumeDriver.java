@@ -133,6 +133,9 @@ public interface VolumeDriver {
      */
     ReadableSnapshot read(String guest, String snapshot) throws IOException;
 
+    /** Keeps the increment's snapshot until one is common with that node, so that a transfer that is cut can go on. */
+    default void noteUnderWay(String guest, String node, Increment increment) throws IOException {}
+
     /** What a receive that was cut left behind, if the storage can go on from there. */
     default Optional<Resumable> resumable(String guest) throws IOException {
         return Optional.empty();

@@ -44,6 +44,10 @@ public record VolumeLayout(String guest, Path folder) {
         return folder.resolve("images");
     }
 
+    public Path resume() {
+        return folder.resolve("resume");
+    }
+
     public Path standby() {
         return folder.resolve("standby");
     }

@@ -2,6 +2,21 @@ package dev.holdfast.storage.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.host.file.Workers;
+import dev.holdfast.storage.manifest.Form;
+import dev.holdfast.storage.volume.PauseLimit;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 @NullMarked
 class UnchangedFilesTest {
     /** A dash and a dot sort before a slash, and a digit after it. */
@@ -31,8 +46,7 @@ class UnchangedFilesTest {
         }
         int leftOut = 0;
         for (int round = 0; round < 150; round++) {
-            Known known =
-                    Known.unchanged(LiveTree.read(live, PauseLimit.none()).files());
+            Known known = Known.unchanged(LiveTree.read(live, PauseLimit.none()).files());
             for (int change = 0; change < 10; change++) {
                 change(live, random);
             }
@@ -45,10 +59,12 @@ class UnchangedFilesTest {
     private static LiveTree walkAndCompare(Path live, Known known) throws IOException {
         try (Workers workers = Workers.computing();
                 UnchangedFiles unchanged = UnchangedFiles.of(known, _ -> true, workers)) {
-            LiveTree described = LiveTree.read(live, Form.COMPLETE, known.files(), PauseLimit.none(), Set.of(), unchanged);
+            LiveTree described =
+                    LiveTree.read(live, Form.COMPLETE, known.files(), PauseLimit.none(), Set.of(), unchanged);
             LiveTree merged = unchanged.addTo(described);
             LiveTree whole = LiveTree.read(live, PauseLimit.none());
-            assertThat(merged.files().values()).containsExactlyElementsOf(whole.files().values());
+            assertThat(merged.files().values())
+                    .containsExactlyElementsOf(whole.files().values());
             assertThat(merged.others()).containsExactlyElementsOf(whole.others());
             assertThat(merged.links()).containsExactlyEntriesOf(whole.links());
             return described;
