@@ -15,24 +15,35 @@ public final class MigrationPause {
     /** The first round sends all memory, and the second what was written in that long time. */
     private static final int FREE_ROUNDS = 2;
 
-    private long round = FREE_ROUNDS;
+    private static final long PAGE_BYTES = 4096;
+
+    private long syncsCounted = 1;
+    /** The memory that has been sent when this round is over. */
+    private long roundEndBytes;
+
     private long leastBytes = Long.MAX_VALUE;
     private int millis = FIRST_MILLIS;
 
     /** @param progress of {@link MigrationMonitor#progress}, about once a second */
     public void adjust(MigrationMonitor migration, QemuMessage progress) throws IOException {
         int before = millis;
-        if (after(
-                        progress.number("dirty-sync-count").orElse(0),
-                        progress.number("remaining").orElse(0))
-                != before) {
+        // A page of zeros is a duplicate, and adds almost nothing to the bytes that were transferred.
+        long pages = progress.number("normal").orElse(0)
+                + progress.number("duplicate").orElse(0);
+        long syncs = progress.number("dirty-sync-count").orElse(0);
+        if (after(syncs, pages * PAGE_BYTES, progress.number("remaining").orElse(0)) != before) {
             migration.qemu().ask("migrate-set-parameters", "{\"downtime-limit\":" + millis + "}");
         }
     }
 
-    int after(long rounds, long remainingBytes) {
-        if (rounds > round) {
-            round = rounds;
+    /** A sync alone does not end a round: from 9.2 on, QEMU also syncs every 5 s within one (migration/cpu-throttle.c). */
+    int after(long syncs, long sentBytes, long remainingBytes) {
+        if (syncs <= syncsCounted || sentBytes < roundEndBytes) {
+            return millis;
+        }
+        syncsCounted = syncs;
+        roundEndBytes = sentBytes + remainingBytes;
+        if (syncs > FREE_ROUNDS) {
             millis = remainingBytes > leastBytes / 2 ? Math.min(2 * millis, LONGEST_MILLIS) : millis;
             leastBytes = Math.min(leastBytes, remainingBytes);
         }
