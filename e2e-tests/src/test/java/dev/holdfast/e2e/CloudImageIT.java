@@ -65,6 +65,10 @@ class CloudImageIT {
                 .startsWith("trial\n")
                 .doesNotContain(original.lines().toList().getLast());
         assertThat(identity(address)).isEqualTo(original);
+        String networkd = " 'systemctl is-active systemd-networkd && cat /etc/machine-id'";
+        assertThat(lab.run("client", SSH + other + networkd))
+                .as("what would give both the same lease")
+                .isEqualTo(lab.run("client", SSH + address + networkd));
         lab.run("c", "holdfast replay");
     }
 

@@ -91,15 +91,29 @@ public record CloudInit(
         return 1 << 20;
     }
 
-    /** Its files are YAML, of which JSON is a form. */
     @Override
     public void bring(Path to, LongConsumer done) {
-        Map<String, String> files = new HashMap<>(Map.of("user-data", HEADER + json(userData())));
+        write(to, Map.of());
+        done.accept(bytes());
+    }
+
+    /**
+     * A copy keeps its original's /etc/machine-id, from which systemd-networkd derives its name for DHCP. So it would get the original's
+     * address, unless it asks by its own MAC.
+     */
+    void writeForCopy(Path to, String mac) {
+        Map<String, ?> card = Map.of("match", Map.of("macaddress", mac), "dhcp4", true, "dhcp-identifier", "mac");
+        write(to, Map.of("network-config", json(Map.of("version", 2, "ethernets", Map.of("eth0", card)))));
+    }
+
+    /** Its files are YAML, of which JSON is a form. */
+    private void write(Path to, Map<String, String> withDhcp) {
+        Map<String, String> files = new HashMap<>(withDhcp);
+        files.put("user-data", HEADER + json(userData()));
         if (address != null) {
             files.put("network-config", json(Map.of("version", 1, "config", List.of(card()))));
         }
         writeDisc(to, guest, identity(), files);
-        done.accept(bytes());
     }
 
     private static String json(Map<String, ?> fields) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.operations.guest.FixedHardware;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Reason;
 import java.io.IOException;
@@ -43,7 +44,12 @@ public final class CloudInitOfCopy {
             Path work = Files.createTempDirectory("holdfast-cloud-init");
             try {
                 Path made = work.resolve(CloudInit.FILE);
-                settings(disc, copy).bring(made, _ -> {});
+                if (copy.machine().network().isEmpty()) {
+                    settings(disc, copy).bring(made, _ -> {});
+                } else {
+                    String mac = copy.machine().network().getFirst().mac();
+                    settings(disc, copy).writeForCopy(made, mac == null ? FixedHardware.defaultMac(copy, 0) : mac);
+                }
                 Path beside =
                         Files.copy(made, volume.resolve(CloudInit.FILE + ".new"), StandardCopyOption.REPLACE_EXISTING);
                 Files.move(beside, disc, StandardCopyOption.ATOMIC_MOVE);
