@@ -61,6 +61,7 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
             Creation creation = new Creation(
                     blueprint, Optional.ofNullable(options.domain), Greeting.ofNew(node, address()), here, lobby);
             Systemd.requireUnit();
+            WatchdogOffer.ask(screen()::progress).ifPresent(here::useWatchdog);
             String text = lobby.conclude(name, () -> creation.run(timeout()));
             return done(text, Fields.of("name", name).and("nodes", ClusterFile.read(UnitFolder.FOLDER.root()).nodes()));
         } catch (InvalidConfig invalid) {

@@ -84,6 +84,9 @@ public final class JoinCommand extends Verb implements TopCommand {
         }
         try (LocalMachine here = new LocalMachine(screen()::progress)) {
             InetSocketAddress to = new InetSocketAddress(LocalNetwork.resolve(inviter), Invitation.PORT);
+            if (NodeHere.find().isEmpty() && !noGuests) {
+                WatchdogOffer.ask(screen()::progress).ifPresent(here::useWatchdog);
+            }
             Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address).with(wish), here);
             return done(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
         }

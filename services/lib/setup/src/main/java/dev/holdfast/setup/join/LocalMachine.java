@@ -6,17 +6,20 @@ import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.Ports;
 import dev.holdfast.core.node.HostNetworks;
+import dev.holdfast.host.file.Durable;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
 import dev.holdfast.setup.local.ForegroundNode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Performs steps on this machine. */
@@ -30,9 +33,15 @@ public final class LocalMachine implements Machine, AutoCloseable {
     private final GuardPortCheck guardPort = new GuardPortCheck(Ports.GUARD);
     private final Consumer<String> progress;
     private List<Path> unstarted = List.of();
+    private Optional<Path> watchdog = Optional.empty();
 
     public LocalMachine(Consumer<String> progress) {
         this.progress = progress;
+    }
+
+    /** For the node that is going to be installed. */
+    public void useWatchdog(Path device) {
+        watchdog = Optional.of(device);
     }
 
     @Override
@@ -80,6 +89,10 @@ public final class LocalMachine implements Machine, AutoCloseable {
     private void install(FileBundle files) throws IOException {
         unstarted = files.topLevel(folder.root()).stream().filter(Files::notExists).toList();
         files.writeTo(folder.root());
+        if (watchdog.isPresent()) {
+            Path file = folder.node(node().node()).nodeYaml();
+            Durable.replace(file, (Files.readString(file) + "watchdog: " + watchdog.get() + "\n").getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private void equip(FileBundle files) throws IOException {
