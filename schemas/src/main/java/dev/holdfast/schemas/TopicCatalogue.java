@@ -84,7 +84,7 @@ public final class TopicCatalogue {
             false,
             false,
             List.of("GuestStarted", "GuestStopped", "StartFailed", "StopFailed", "GuestHealth", "GuestAlive", "ReadinessReport",
-                    "ActionPerformed", "HostReport", "VolumeChecked", "IsoReport"),
+                    "ActionPerformed", "HostReport", "VolumeChecked", "IsoReport", "CardsChecked"),
             JOURNALLED,
             byWriter(all(), INPUT_BYTES));
 

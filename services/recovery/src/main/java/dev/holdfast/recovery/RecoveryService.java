@@ -230,14 +230,15 @@ public final class RecoveryService implements AutoCloseable {
     /** Checks and probes go on while the log is away, and only the newest report of each kind is still true. */
     static Optional<?> subjectOf(GuestReport report) {
         return switch (report) {
-            case GuestReport.VolumeChecked _, GuestReport.GuestHealth _, GuestReport.GuestAlive _ ->
+            case GuestReport.VolumeChecked _, GuestReport.CardsChecked _, GuestReport.GuestHealth _, GuestReport.GuestAlive _ ->
                 Optional.of(List.of(report.getClass(), report.guest()));
             default -> Optional.empty();
         };
     }
 
     private void file(GuestReport report) {
-        if (!(report instanceof GuestReport.VolumeChecked) || topic.carries(report)) {
+        boolean isRepeated = report instanceof GuestReport.VolumeChecked || report instanceof GuestReport.CardsChecked;
+        if (!isRepeated || topic.carries(report)) {
             reports.file(report);
         }
     }

@@ -148,7 +148,12 @@ final class RunLifecycle implements AutoCloseable {
                     }
                 }));
         state = new Watched(run, watch, Optional.empty());
-        watch.begin();
+        watch.begin(cards -> thread.execute(() -> {
+            if (isCurrent(run)) {
+                LOG.warn("Guest {}: {}", run.order().guest(), cards.detail());
+                reports.accept(duty.cardsChecked(cards.connected(), cards.detail()));
+            }
+        }));
         if (run.order().incoming() == null) {
             beginProbe(run, watch);
         } else {

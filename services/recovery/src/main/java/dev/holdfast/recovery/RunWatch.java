@@ -53,6 +53,7 @@ final class RunWatch implements AutoCloseable {
     private final FolderInUse folder;
     private final List<String> firmware;
     private final Thread thread;
+    private Optional<CardWatch> cards = Optional.empty();
     private Finding before;
     private Duration reportedAt;
 
@@ -91,7 +92,9 @@ final class RunWatch implements AutoCloseable {
                 .unstarted(this::run);
     }
 
-    void begin() {
+    /** Also watches the network cards of a machine, for as long as the volume. */
+    void begin(Consumer<CardWatch.Finding> cardReports) {
+        cards = Optional.of(CardWatch.begin(start, node, cardReports));
         thread.start();
     }
 
@@ -227,6 +230,7 @@ final class RunWatch implements AutoCloseable {
 
     @Override
     public void close() {
+        cards.ifPresent(CardWatch::close);
         thread.interrupt();
     }
 }

@@ -113,7 +113,9 @@ class ReadinessWatchTest {
         guests = List.of(guest("command: [sh]", List.of(), null));
         after(0);
         guests = List.of(guest(
-                "command: [sh]", List.of(), new Supervision(null, null, Map.of(), List.of("b"), List.of(), 0, null)));
+                "command: [sh]",
+                List.of(),
+                new Supervision(null, null, Map.of(), List.of("b"), List.of(), 0, null, null)));
         after(1);
         after(1);
 

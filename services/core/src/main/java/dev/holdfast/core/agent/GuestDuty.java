@@ -134,6 +134,11 @@ public final class GuestDuty {
         return new GuestReport.VolumeChecked(guest, present == null ? 0 : present.epoch(), node, incarnation, clock.get(), damage);
     }
 
+    /** Whether the network cards of the present run are on their bridges. */
+    public GuestReport cardsChecked(boolean connected, String detail) {
+        return new GuestReport.CardsChecked(guest, present.epoch(), node, incarnation, clock.get(), connected, detail);
+    }
+
     private GuestReport failed(StartGuest order, boolean refused, boolean noVolume, String reason) {
         over = Math.max(over, order.epoch());
         return new GuestReport.StartFailed(

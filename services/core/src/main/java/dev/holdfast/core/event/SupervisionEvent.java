@@ -83,4 +83,12 @@ public sealed interface SupervisionEvent extends GuestEvent {
             return guest + ": node " + node + " cannot start it, other nodes are tried first";
         }
     }
+
+    /** A network card of the machine has left its bridge, or is there again. The machine runs on either way. */
+    record CardsChanged(String guest, String node, boolean connected, String detail) implements SupervisionEvent {
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": " + detail;
+        }
+    }
 }

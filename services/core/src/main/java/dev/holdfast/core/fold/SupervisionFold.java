@@ -24,7 +24,7 @@ final class SupervisionFold {
             case SupervisionEvent own -> own(state, edit, own);
             case GuestEvent.GuestAnswering _ -> before.probed(null, false);
             case GuestEvent.GuestUnanswering _ -> counted(state, edit, before.probed(null, true));
-            case GuestEvent.StartConfirmed _ -> before.started();
+            case GuestEvent.StartConfirmed _ -> before.started().withDisconnected(null);
             case GuestEvent.RunnerDischarged end -> discharged(state, edit, end);
             case GuestEvent.StopGuest _ -> afterRunning(state, edit, before);
             case GuestEvent.ErrorCleared _, GuestEvent.GuestRequested _ -> before.afresh();
@@ -70,11 +70,12 @@ final class SupervisionFold {
                 yield before.withLack(e.node(), e.lacks());
             }
             case SupervisionEvent.NodePassedOver e -> before.passingOver(e.node());
+            case SupervisionEvent.CardsChanged e -> before.withDisconnected(e.connected() ? null : e.detail());
         };
     }
 
     private static Supervision discharged(ClusterState state, GuestEdit edit, GuestEvent.RunnerDischarged end) {
-        Supervision next = edit.supervision.probed(null, false);
+        Supervision next = edit.supervision.probed(null, false).withDisconnected(null);
         boolean byItself = end.ending() == GuestEvent.Ending.FAILED && edit.phase instanceof GuestPhase.Running;
         return afterRunning(state, edit, byItself ? counted(state, edit, next) : next);
     }

@@ -36,6 +36,12 @@ public final class SupervisionFindings {
                     "it is not restarted for this; correct the probe's login or request with 'guest set " + name
                             + " probe.FIELD=...'"));
         }
+        if (guest.supervised().disconnected() != null) {
+            findings.add(warning(
+                    name,
+                    "runs, but " + guest.supervised().disconnected(),
+                    "mend that on its node with 'ifup BRIDGE' or 'ip link', or run 'guest switchover " + name + "'"));
+        }
         if (keepsRestarting(state, guest)) {
             findings.add(warning(
                     name,

@@ -174,6 +174,19 @@ public sealed interface GuestReport extends Message {
         }
     }
 
+    /**
+     * A network card of the running machine has left its bridge, or is there again.
+     *
+     * @param connected whether all its cards are on their bridges now
+     */
+    record CardsChecked(String guest, long epoch, String node, Incarnation incarnation, Duration at, boolean connected, String detail)
+            implements GuestReport {
+        @Override
+        public String summary() {
+            return guest + " on " + node + ": " + detail;
+        }
+    }
+
     /** What came of an action that a person asked for. */
     record ActionPerformed(
             String guest, long epoch, String node, Incarnation incarnation, Duration at, String command, boolean done, String detail)

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param ends when an outage began because it failed: the newest {@link #MANY_ENDS}, the newest last
  * @param retries how often its error was tried again since it last ran well
  * @param retryAt when its error is tried again; null if that is not scheduled
+ * @param disconnected which network card of the running machine is off its bridge, and why; null if none is
  */
 public record Supervision(
         Alive alive,
@@ -25,9 +26,10 @@ public record Supervision(
         List<String> passedOver,
         List<Duration> ends,
         int retries,
-        Duration retryAt) {
+        Duration retryAt,
+        String disconnected) {
 
-    public static final Supervision NONE = new Supervision(null, null, Map.of(), List.of(), List.of(), 0, null);
+    public static final Supervision NONE = new Supervision(null, null, Map.of(), List.of(), List.of(), 0, null, null);
 
     /** A guest that ends so often within {@link #ENDS_WITHIN} keeps restarting. Alerts are decided by both. */
     public static final int MANY_ENDS = 3;
@@ -60,25 +62,44 @@ public record Supervision(
         Maintenance next = maintenance == null
                 ? null
                 : new Maintenance(maintenance.who(), maintenance.why(), maintenance.until(), silent);
-        return new Supervision(sign, next, lacks, passedOver, ends, retries, retryAt);
+        return new Supervision(sign, next, lacks, passedOver, ends, retries, retryAt, disconnected);
+    }
+
+    public Supervision withDisconnected(String next) {
+        return new Supervision(alive, maintenance, lacks, passedOver, ends, retries, retryAt, next);
     }
 
     public Supervision withMaintenance(Maintenance next) {
-        return new Supervision(alive, next, lacks, passedOver, ends, retries, retryAt);
+        return new Supervision(alive, next, lacks, passedOver, ends, retries, retryAt, disconnected);
     }
 
     /** A node that lacks nothing any more, for which {@code what} is null, is not passed over either. */
     public Supervision withLack(String node, String what) {
         return what == null
-                ? new Supervision(alive, maintenance, Sorted.without(lacks, node), others(node), ends, retries, retryAt)
+                ? new Supervision(
+                        alive,
+                        maintenance,
+                        Sorted.without(lacks, node),
+                        others(node),
+                        ends,
+                        retries,
+                        retryAt,
+                        disconnected)
                 : new Supervision(
-                        alive, maintenance, Sorted.with(lacks, node, what), passedOver, ends, retries, retryAt);
+                        alive,
+                        maintenance,
+                        Sorted.with(lacks, node, what),
+                        passedOver,
+                        ends,
+                        retries,
+                        retryAt,
+                        disconnected);
     }
 
     public Supervision passingOver(String node) {
         List<String> next =
                 Stream.concat(others(node).stream(), Stream.of(node)).toList();
-        return new Supervision(alive, maintenance, lacks, next, ends, retries, retryAt);
+        return new Supervision(alive, maintenance, lacks, next, ends, retries, retryAt, disconnected);
     }
 
     private List<String> others(String node) {
@@ -86,22 +107,22 @@ public record Supervision(
     }
 
     public Supervision started() {
-        return new Supervision(alive, maintenance, lacks, List.of(), ends, retries, retryAt);
+        return new Supervision(alive, maintenance, lacks, List.of(), ends, retries, retryAt, disconnected);
     }
 
     public Supervision endedAt(Duration now) {
         List<Duration> next = Stream.concat(ends.stream(), Stream.of(now))
                 .skip(Math.max(0, ends.size() + 1 - MANY_ENDS))
                 .toList();
-        return new Supervision(alive, maintenance, lacks, passedOver, next, retries, retryAt);
+        return new Supervision(alive, maintenance, lacks, passedOver, next, retries, retryAt, disconnected);
     }
 
     public Supervision withRetry(int count, Duration at) {
-        return new Supervision(alive, maintenance, lacks, passedOver, ends, count, at);
+        return new Supervision(alive, maintenance, lacks, passedOver, ends, count, at, disconnected);
     }
 
     /** A person has seen to the guest: what went wrong before counts no more. */
     public Supervision afresh() {
-        return new Supervision(alive, maintenance, lacks, List.of(), List.of(), 0, null);
+        return new Supervision(alive, maintenance, lacks, List.of(), List.of(), 0, null, disconnected);
     }
 }

@@ -45,6 +45,13 @@ public final class NodeReports {
                 "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), sign, "in a test"));
     }
 
+    public static void cards(Cluster cluster, boolean connected) {
+        Runner runner = cluster.db().runners().getFirst();
+        String detail = connected ? "its card is back" : "its card is off";
+        cluster.report(new GuestReport.CardsChecked(
+                "db", runner.epoch(), runner.node(), runner.incarnation(), clock(cluster, runner), connected, detail));
+    }
+
     public static void shutsDown(Cluster cluster) {
         Runner runner = cluster.db().runners().getFirst();
         cluster.machine(runner.node()).running.remove("db");

@@ -11,7 +11,10 @@ import dev.holdfast.host.process.Command;
 import dev.holdfast.qemu.command.UefiFiles;
 import dev.holdfast.storage.zfs.command.ZfsCommand;
 import dev.holdfast.storage.zfs.pool.PoolCare;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
@@ -46,6 +49,7 @@ final class HardwareFacts {
                 .ifPresent(pool -> {
                     line(lines, "redundant", "", pool.pool(), Boolean.toString(pool.isRedundant()));
                     line(lines, "scrubbed", "", pool.pool(), Objects.toString(pool.scrubbedAt(), NONE));
+                    line(lines, "zfs-cache", "", zfsParameter("zfs_arc_max"), zfsParameter("zfs_arc_shrinker_limit"));
                 });
         if (!namesWatchdog(folder)) {
             line(
@@ -58,6 +62,15 @@ final class HardwareFacts {
                             .orElse(NONE));
         }
         return lines.toString();
+    }
+
+    /** zfs-fuse has none. */
+    private static String zfsParameter(String name) {
+        try {
+            return Files.readString(Path.of("/sys/module/zfs/parameters", name)).strip();
+        } catch (IOException _) {
+            return NONE;
+        }
     }
 
     private static boolean namesWatchdog(NodeFolder folder) {

@@ -275,6 +275,9 @@ final class AlertConditions {
         if (SupervisionFindings.refusesProbe(guest)) {
             add(own(Kind.GUEST, guest), AlertWords.refusedProbe(guest), USUAL);
         }
+        if (guest.supervised().disconnected() != null) {
+            add(own(Kind.GUEST, guest), AlertWords.disconnected(guest), USUAL);
+        }
     }
 
     /** Where all other nodes are away or closed, that is their trouble, or a person's wish. */

@@ -145,6 +145,11 @@ final class AlertWords {
                 + guest.supervised().alive().detail();
     }
 
+    static String disconnected(GuestState guest) {
+        return WARNING + "guest " + guest.name() + " runs, but "
+                + guest.supervised().disconnected();
+    }
+
     static String replication(GuestState guest) {
         return "Guest " + guest.name() + " is not copied: "
                 + (guest.replication().isPaused()

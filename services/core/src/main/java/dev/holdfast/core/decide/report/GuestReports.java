@@ -40,6 +40,7 @@ public final class GuestReports {
             case GuestReport.GuestHealth health -> onHealth(turn, guest, runner, health);
             case GuestReport.GuestAlive alive -> onAlive(turn, guest, runner, alive);
             case GuestReport.VolumeChecked check -> DamageRules.onCheck(turn, guest, check);
+            case GuestReport.CardsChecked cards -> onCards(turn, guest, runner, cards);
             case GuestReport.ActionPerformed performed -> ActionRules.answer(turn, guest, performed);
             // These two are discharged, if they named a possible runner, by the stage before.
             case GuestReport.GuestStopped stopped -> { }
@@ -61,6 +62,13 @@ public final class GuestReports {
         if (guest.phase() instanceof GuestPhase.Running running && running.runner().equals(runner)) {
             turn.decide(Rule.PROBE, new SupervisionEvent.ProbeExcused(
                     guest.name(), runner.node(), runner.epoch(), alive.sign(), StoredText.masked(alive.detail())));
+        }
+    }
+
+    private static void onCards(Turn turn, GuestState guest, Runner runner, GuestReport.CardsChecked cards) {
+        if (guest.phase() instanceof GuestPhase.Running running && running.runner().equals(runner)) {
+            turn.decide(Rule.OWN_REPORT, new SupervisionEvent.CardsChanged(
+                    guest.name(), runner.node(), cards.connected(), StoredText.masked(cards.detail())));
         }
     }
 

@@ -291,7 +291,7 @@ class MirrorRulesTest {
                 Duration.ZERO,
                 8L << 30,
                 Map.of(),
-                new Processor(vendor, features, List.of()),
+                new Processor(vendor, features, List.of(), List.of()),
                 restarts));
     }
 

@@ -40,6 +40,30 @@ class SignsOfLifeTest {
     }
 
     @Test
+    void aCardOffItsBridgeIsAnAlertAndNoRestartUntilItIsBack() {
+        AlertedCluster alerted = new AlertedCluster(cluster);
+
+        NodeReports.cards(cluster, false);
+        alerted.passes(120);
+
+        assertThat(cluster.events(GuestEvent.StopGuest.class)).isEmpty();
+        assertThat(alerted.messages().getFirst().body()).contains("guest db runs, but its card is off");
+
+        NodeReports.cards(cluster, true);
+        alerted.passes(200);
+        assertThat(alerted.subjects().getLast()).startsWith("Over");
+    }
+
+    @Test
+    void theNextRunBeginsWithItsCardsConnected() {
+        NodeReports.cards(cluster, false);
+
+        NodeReports.shutsDown(cluster);
+
+        assertThat(cluster.db().supervised().disconnected()).isNull();
+    }
+
+    @Test
     void aRebootIsShownAndNeitherStoppedNorAlerted() {
         AlertedCluster alerted = new AlertedCluster(cluster);
 

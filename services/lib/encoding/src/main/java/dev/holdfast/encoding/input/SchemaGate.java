@@ -86,7 +86,7 @@ public final class SchemaGate {
                     ReplicaReport.MigrationReport _,
                     ReplicaReport.Scrubbed _ -> true;
             case PowerOnReport _, ReadinessReport _, GuestReport.GuestAlive _, GuestReport.ActionPerformed _ -> true;
-            case GuestSpecChange _, GuestReport.VolumeChecked _ -> true;
+            case GuestSpecChange _, GuestReport.VolumeChecked _, GuestReport.CardsChecked _ -> true;
             default -> body instanceof BackupReport;
         };
     }

@@ -15,7 +15,6 @@ import java.util.Optional;
 public final class BridgedTaps {
 
     private static final int HARDWARE = 1;
-    private static final int MASTER = 10;
     /** Of a tap: 65535 less the Ethernet header. */
     private static final int LARGEST_MTU = 65_521;
     /** First byte of a hardware address: a bridge takes the lowest one on it for its own, and must keep that of its card. */
@@ -40,25 +39,39 @@ public final class BridgedTaps {
                     : refused.getMessage() + " (is the module tun loaded?)"), refused);
         }
         try {
-            Link made = Interfaces.link(tap.name()).orElseThrow(() -> new IOException(tap.name() + " has gone"));
-            // Before it joins: a bridge follows its smallest port, unless its own MTU was set by hand.
-            Interfaces.ask(new RouteMessage(
-                    RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, 0),
-                    Map.of(Interfaces.LINK_MTU, bytes(Math.min(bridge.mtu(), LARGEST_MTU)))));
-            byte[] hardware = made.hardware().clone();
-            hardware[0] = HIGHEST;
-            Interfaces.ask(new RouteMessage(
-                    RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, 0),
-                    Map.of(HARDWARE, hardware, MASTER, bytes(bridge.index()))));
-            // While it is down: no frame crosses into another VLAN.
-            if (tap.vlan() != Tap.NO_VLAN) {
-                BridgeVlans.confine(made, tap.vlan());
-            }
-            Interfaces.ask(new RouteMessage(RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(made, FLAG_UP), Map.of()));
+            plug(Interfaces.link(tap.name()).orElseThrow(() -> new IOException(tap.name() + " has gone")), bridge, tap.vlan());
         } catch (IOException cannot) {
             remove(tap.name());
             throw new IOException("bridge: " + tap.bridge() + " does not accept a new interface: " + cannot.getMessage(), cannot);
         }
+    }
+
+    /** Makes the interface a port of that bridge. If this fails, the interface is down. */
+    static void plug(Link port, Link bridge, int vlan) throws IOException {
+        // Before it joins: a bridge follows its smallest port, unless its own MTU was set by hand.
+        set(port, 0, Map.of(Interfaces.LINK_MTU, bytes(Math.min(bridge.mtu(), LARGEST_MTU))));
+        byte[] hardware = port.hardware().clone();
+        hardware[0] = HIGHEST;
+        set(port, 0, Map.of(HARDWARE, hardware, Interfaces.LINK_MASTER, bytes(bridge.index())));
+        // While it is down: no frame crosses into another VLAN.
+        if (vlan != Tap.NO_VLAN) {
+            BridgeVlans.confine(port, vlan);
+        }
+        set(port, FLAG_UP, Map.of());
+    }
+
+    static void unplug(Link port) throws IOException {
+        set(port, 0, Map.of(Interfaces.LINK_MASTER, bytes(0)));
+    }
+
+    private static void set(Link port, int up, Map<Integer, byte[]> attributes) throws IOException {
+        Interfaces.ask(new RouteMessage(RouteMessage.SET_LINK, RouteMessage.ACKNOWLEDGE, body(port, up), attributes));
+    }
+
+    /** A kernel that cannot filter has no such file. */
+    public static boolean filtersVlans(String bridge) throws IOException {
+        Path filtering = Path.of("/sys/class/net", bridge, "bridge/vlan_filtering");
+        return Files.exists(filtering) && Files.readString(filtering).strip().equals("1");
     }
 
     /** It has gone when this returns, or was not there. */
@@ -96,7 +109,7 @@ public final class BridgedTaps {
                 .putInt(0)
                 .putInt(link.index())
                 .putInt(up)
-                .putInt(up)
+                .putInt(FLAG_UP)
                 .array();
     }
 }

@@ -26,6 +26,7 @@ public final class Interfaces {
     private static final int LINK_ADDRESS = 1;
     private static final int LINK_NAME = 3;
     static final int LINK_MTU = 4;
+    static final int LINK_MASTER = 10;
     private static final int ETHERNET = 1;
     private static final int FLAG_UP = 0x1;
     private static final int FLAG_NO_ARP = 0x80;
@@ -198,7 +199,13 @@ public final class Interfaces {
                 (flags & FLAG_UP) != 0,
                 body.getShort(2) == ETHERNET && (flags & FLAG_NO_ARP) == 0,
                 message.attributes().getOrDefault(LINK_ADDRESS, new byte[0]),
-                ByteBuffer.wrap(message.attributes().get(LINK_MTU)).order(ByteOrder.nativeOrder()).getInt());
+                number(message, LINK_MTU),
+                number(message, LINK_MASTER));
+    }
+
+    private static int number(RouteMessage message, int attribute) {
+        byte[] value = message.attributes().get(attribute);
+        return value == null ? 0 : ByteBuffer.wrap(value).order(ByteOrder.nativeOrder()).getInt();
     }
 
     private static Optional<Entry> find(GuestAddress address, Link link) throws KernelSocket.Refused {

@@ -31,10 +31,17 @@ class BridgeVlansTest {
                 print(sender, 'reaches', sorted(heard))
             """;
 
-    /** Makes the interfaces in the namespace that it is started in. */
+    /** Makes the interfaces in the namespace that it is started in. Those after the first are put back after a reload. */
     public static void main(String[] names) throws IOException {
         for (String name : names) {
-            new BridgedTaps().add(new Tap(name, "br0", 0, Integer.parseInt(name.substring(1))));
+            Tap tap = new Tap(name, "br0", 0, Integer.parseInt(name.substring(1)));
+            new BridgedTaps().add(tap);
+            if (!name.equals(names[0])) {
+                Command.of("ip", "link", "set", "dev", name, "nomaster", "down").run();
+                TapKeeper keeper = new TapKeeper(tap);
+                keeper.check();
+                assertThat(keeper.check()).isEqualTo(new TapKeeper.State.PutBack());
+            }
         }
     }
 
@@ -43,13 +50,14 @@ class BridgeVlansTest {
         Assumptions.assumeTrue(
                 Command.of("unshare", "--net", "sh", "-c", BRIDGE).attempt().succeeded(),
                 "needs root, and a kernel whose bridges filter VLANs");
-        String script = BRIDGE + """
+        String script = "mount -t sysfs sysfs /sys && " + BRIDGE + """
                  && taps='a110 b110 c120 d0 e0' && "$0" --enable-native-access=ALL-UNNAMED -cp "$1" "$2" $taps \
                 && python3 -c "$3" $taps""";
 
         Command.Result result = Command.of(
                         "unshare",
                         "--net",
+                        "--mount",
                         "sh",
                         "-c",
                         script,

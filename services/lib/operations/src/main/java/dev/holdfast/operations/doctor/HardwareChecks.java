@@ -1,5 +1,6 @@
 package dev.holdfast.operations.doctor;
 
+import dev.holdfast.view.output.Size;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,15 +41,32 @@ final class HardwareChecks {
                                 "add a second disk with 'zpool attach', or make the pool as raidz1"))
                         .filter(_ -> value.equals("false"));
             case "scrubbed" -> scrub(node, pool, value, now);
+            case "zfs-cache" -> cache(node, pool, value);
             case "unused-watchdog" -> Optional.of(watchdog(node, value));
             case "certificates" ->
-                Optional.of(Check.note(
-                        "secure-boot",
-                        node,
-                        "its OVMF lacks Microsoft's certificates of 2023, so a new machine boots no loader that has only that signature",
-                        "update ovmf on all nodes. Machines that boot today go on booting"));
+                Optional.of(
+                        Check.note(
+                                "secure-boot",
+                                node,
+                                "its OVMF lacks Microsoft's certificates of 2023, so a new machine boots no loader that has only that signature",
+                                "add them with virt-fw-vars: see 'TPM and Secure Boot' in the manual. Machines that boot today go on booting"));
             default -> Optional.empty();
         };
+    }
+
+    /** With a limit, the cache gives back only so many pages each time that Linux asks: zfs(4). */
+    private static Optional<Check> cache(String node, String mostBytes, String shrinkerLimit) {
+        if (NONE.equals(shrinkerLimit) || "0".equals(shrinkerLimit)) {
+            return Optional.empty();
+        }
+        String size =
+                mostBytes.matches("[1-9]\\d{0,17}") ? Size.of(Long.parseLong(mostBytes)) : "half of the memory or more";
+        return Optional.of(Check.note(
+                "zfs-cache",
+                node,
+                "the cache of ZFS may take " + size
+                        + ", and gives it back slowly, so Linux may end a machine in a failover",
+                "set zfs_arc_shrinker_limit=0 and zfs_arc_max: see 'Limit the cache' in the manual"));
     }
 
     private static Optional<Check> scrub(String node, String pool, String time, Instant now) {

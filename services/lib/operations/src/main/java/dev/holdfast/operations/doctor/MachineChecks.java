@@ -31,6 +31,8 @@ final class MachineChecks {
             if (guest.spec().machine() != null) {
                 migration(state, guest).ifPresent(checks::add);
                 processor(guest).ifPresent(checks::add);
+                checks.addAll(VirtualHardwareChecks.of(
+                        guest.name(), guest.spec().machine(), ProcessorChoice.processors(state)));
             }
         }
         state.nodes().values().forEach(node -> memory(state, node).ifPresent(checks::add));

@@ -9,6 +9,7 @@ import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.NodeState;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.qemu.command.MachineProgram;
+import dev.holdfast.qemu.command.PortableType;
 import dev.holdfast.view.Failure;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -157,7 +158,7 @@ public final class FixedHardware {
                 .orElseGet(() -> made(disk));
     }
 
-    /** That of the oldest QEMU among the nodes; null if none has named its version. */
+    /** That of the oldest QEMU among the nodes, and none that Debian 13 lacks; null if none has named its version. */
     private static String commonType(List<MachineHost> hosts) {
         return hosts.stream()
                 .map(MachineHost::qemu)
@@ -167,7 +168,7 @@ public final class FixedHardware {
                                 .mapToInt(Integer::parseInt)
                                 .toArray(),
                         Arrays::compare))
-                .map("pc-q35-"::concat)
+                .map(version -> PortableType.of("pc-q35-" + version))
                 .orElse(null);
     }
 

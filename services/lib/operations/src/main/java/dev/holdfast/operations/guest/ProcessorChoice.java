@@ -78,16 +78,22 @@ public final class ProcessorChoice {
                         : "max");
     }
 
-    /** Empty unless every node with KVM has named its models. */
     private static Optional<String> best(Collection<NodeState> nodes) {
+        return Processor.bestCommonModel(processors(nodes));
+    }
+
+    /** Those of the nodes that may run machines under KVM. Empty unless every one of them has named its models. */
+    public static List<Processor> processors(ClusterState state) {
+        return processors(nodesForGuests(state));
+    }
+
+    private static List<Processor> processors(Collection<NodeState> nodes) {
         List<Processor> processors = nodes.stream()
                 .filter(node ->
                         node.host() != null && node.host().kvm() && node.host().qemu() != null)
                 .map(node -> node.readiness() == null ? null : node.readiness().processor())
                 .toList();
-        return processors.stream().allMatch(Objects::nonNull)
-                ? Processor.bestCommonModel(processors)
-                : Optional.empty();
+        return processors.stream().allMatch(Objects::nonNull) ? processors : List.of();
     }
 
     /** Whether it names a model, and starts on a node that has only a part of it. */

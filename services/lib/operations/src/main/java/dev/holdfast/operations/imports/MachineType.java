@@ -1,12 +1,13 @@
 package dev.holdfast.operations.imports;
 
 import dev.holdfast.operations.imports.format.ForeignMachine;
+import dev.holdfast.qemu.command.PortableType;
 import dev.holdfast.view.Failure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Keeps the chipset of an imported machine and, where QEMU here has it, the version. */
+/** Keeps the chipset of an imported machine and, where QEMU here and Debian 13 have it, the version. */
 final class MachineType {
 
     /** Debian 12's, for a check on a host without QEMU. */
@@ -32,16 +33,21 @@ final class MachineType {
             machine.leaveOut("machine type", had + " (i440fx). Secure Boot needs q35 here");
             return Optional.empty();
         }
-        if (known.isEmpty() ? had.matches("pc-(q35|i440fx)-\\d+\\.\\d+") : known.contains(had)) {
+        boolean isPortable = PortableType.of(had).equals(had);
+        if (isPortable && (known.isEmpty() ? had.matches("pc-(q35|i440fx)-\\d+\\.\\d+") : known.contains(had))) {
             return Optional.of(had);
         }
         String chipset = had.contains("q35") ? "pc-q35-" : "pc-i440fx-";
         String type = known.stream()
                 .filter(each -> each.startsWith(chipset))
                 .findFirst()
-                .orElse(chipset + USUAL_VERSION);
+                .map(PortableType::of)
+                .orElse(isPortable ? chipset + USUAL_VERSION : PortableType.of(had));
         if (!had.equals("pc")) {
-            machine.leaveOut("machine type", had + ", which QEMU here does not have. It gets " + type);
+            machine.leaveOut(
+                    "machine type",
+                    "%s, which %s does not have. It gets %s"
+                            .formatted(had, isPortable ? "QEMU here" : "Debian 13", type));
         }
         return Optional.of(type);
     }

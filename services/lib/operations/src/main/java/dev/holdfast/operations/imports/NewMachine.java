@@ -120,8 +120,12 @@ public record NewMachine(
         }
         if (windows && UefiFiles.lacksCurrentCertificates()) {
             notes.add(
-                    "the OVMF of this host lacks Microsoft's certificates of 2023. If the installer finds nothing to boot, update ovmf "
-                            + "and create the machine again, or set machine.secureBoot=false");
+                    "the OVMF of this host lacks Microsoft's certificates of 2023. If the firmware refuses the installer, add them "
+                            + "as 'TPM and Secure Boot' in the manual shows, or set machine.secureBoot=false");
+        }
+        if (windows) {
+            notes.add("a Windows disc boots only if a key is pressed in time. Open the screen, run 'guest reset "
+                    + wishes.name() + "', and press one");
         }
         String summary = "a new machine with %d cpus, %s of memory and a disk of %s"
                 .formatted(cpus, ByteSizeText.of(memoryBytes), ByteSizeText.of(size));

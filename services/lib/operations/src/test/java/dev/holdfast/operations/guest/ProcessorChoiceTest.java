@@ -78,7 +78,7 @@ class ProcessorChoiceTest {
 
     private static NodeState node(String name, boolean kvm, String... models) {
         Incarnation life = new Incarnation(1, 1);
-        Processor processor = kvm ? new Processor("GenuineIntel", name, List.of(models)) : null;
+        Processor processor = kvm ? new Processor("GenuineIntel", name, List.of(models), List.of()) : null;
         return new NodeState(
                 name,
                 life,

@@ -119,7 +119,8 @@ public record MachineProgram(List<String> command, Account account, List<Tap> ta
         return new Account(plain.user(), plain.group(), groups);
     }
 
-    private static Map<Integer, Tap> taps(GuestSpec spec, String machineId, Account account) {
+    /** By the number of the card. The account is null for that of this process. */
+    public static Map<Integer, Tap> taps(GuestSpec spec, String machineId, Account account) {
         Map<Integer, Tap> taps = new TreeMap<>();
         List<MachineNetwork> cards = spec.machine().network();
         for (int i = 0; i < cards.size(); i++) {

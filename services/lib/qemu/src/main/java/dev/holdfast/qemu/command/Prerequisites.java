@@ -7,6 +7,7 @@ import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.node.MachineHost;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.lookup.Lookups;
+import dev.holdfast.host.network.BridgedTaps;
 import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.qemu.monitor.MachineSockets;
@@ -64,7 +65,7 @@ public final class Prerequisites {
                         "bridge: this node has no bridge '%s': create it ('ip link add %<s type bridge', and permanently in "
                                 .formatted(card.bridge()) + "your network's configuration), or leave this node out with 'nodes'");
             }
-            if (card.vlan() != null && !filtersVlans(card.bridge())) {
+            if (card.vlan() != null && !BridgedTaps.filtersVlans(card.bridge())) {
                 throw new Lack("has a bridge " + card.bridge() + " that does not filter VLANs",
                         "vlan: bridge '%s' does not filter VLANs, so it would not keep VLAN %d apart: set 'bridge-vlan-aware yes' "
                                 .formatted(card.bridge(), card.vlan()) + "in its configuration, or use a bridge of that VLAN alone");
@@ -75,12 +76,6 @@ public final class Prerequisites {
                                 + "(udev does that where it runs)");
             }
         }
-    }
-
-    /** A kernel that cannot filter has no such file. */
-    private static boolean filtersVlans(String bridge) throws IOException {
-        Path filtering = Path.of("/sys/class/net", bridge, "bridge/vlan_filtering");
-        return Files.exists(filtering) && Files.readString(filtering).strip().equals("1");
     }
 
     private static boolean isForEverybody(Path device) throws IOException {

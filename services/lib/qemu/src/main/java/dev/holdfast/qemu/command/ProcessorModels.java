@@ -43,6 +43,10 @@ public final class ProcessorModels {
     /** Updates of microcode and Linux take these away, and a model with them would then start nowhere. */
     private static final Set<String> WITHDRAWN = Set.of("hle", "rtm", "mpx", "xsaves");
 
+    /** No model has all of these, so QEMU's docs/system/cpu-models-x86.rst.inc says to add them by hand. */
+    private static final List<String> AGAINST_SPECULATION =
+            List.of("spec-ctrl", "stibp", "ssbd", "md-clear", "ibpb", "amd-stibp", "amd-ssbd", "virt-ssbd");
+
     /** Those of QEMU's docs/system/i386/hyperv.rst that every processor with KVM can give. */
     private static final String ENLIGHTENMENTS =
             ",hv-relaxed=on,hv-vapic=on,hv-spinlocks=0x1fff,hv-time=on,hv-vpindex=on"
@@ -114,17 +118,38 @@ public final class ProcessorModels {
                 .map(model -> model.valueAt("/name"))
                 .filter(name -> name.matches("[\\w.-]+-v\\d+"))
                 .toList();
-        List<QemuMessage> expanded =
-                ask(options, names.stream().map(ProcessorModels::expansion).toList());
-        Map<String, List<String>> features = new HashMap<>();
-        IntStream.range(0, names.size())
-                .forEach(i -> features.put(names.get(i), expanded.get(i).trueAt(FEATURES)));
-        List<String> all = first.getFirst().trueAt(FEATURES);
-        features.putAll(levels(features.get("qemu64-v1"), all));
-        return new Processor(
+        return of(
                 first.getFirst().valueAt(FEATURES + "/vendor"),
-                QemuCommand.hash(all.toString()).substring(0, HASH_DIGITS),
-                ranked(features));
+                first.getFirst().trueAt(FEATURES),
+                features(options, names));
+    }
+
+    static Map<String, List<String>> features(List<String> options, List<String> models) throws IOException {
+        List<QemuMessage> expanded =
+                ask(options, models.stream().map(ProcessorModels::expansion).toList());
+        Map<String, List<String>> features = new HashMap<>();
+        IntStream.range(0, models.size())
+                .forEach(i -> features.put(models.get(i), expanded.get(i).trueAt(FEATURES)));
+        return features;
+    }
+
+    /** @param usable the features of each model that the host can give whole */
+    static Processor of(String vendor, List<String> ofHost, Map<String, List<String>> usable) {
+        Map<String, List<String>> features = new HashMap<>(usable);
+        features.putAll(levels(usable.get("qemu64-v1"), ofHost));
+        // Every model from Milan on has XSAVES, so those hosts would get no model of their own generation.
+        usable.forEach((name, all) -> {
+            if (name.matches("EPYC-(?!Rome|v).*") && all.contains("xsaves")) {
+                features.put(
+                        name + ",-xsaves",
+                        all.stream().filter(each -> !each.equals("xsaves")).toList());
+            }
+        });
+        return new Processor(
+                vendor,
+                QemuCommand.hash(ofHost.toString()).substring(0, HASH_DIGITS),
+                ranked(features),
+                AGAINST_SPECULATION.stream().filter(ofHost::contains).toList());
     }
 
     /**

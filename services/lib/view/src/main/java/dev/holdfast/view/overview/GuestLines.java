@@ -169,6 +169,9 @@ public final class GuestLines {
         if (guest.openMigration().isPresent()) {
             return guest.migration().toString();
         }
+        if (guest.supervised().disconnected() != null) {
+            return guest.supervised().disconnected();
+        }
         if (guest.supervised().maintenance() != null) {
             return SupervisionFindings.maintenance(overview.state(), guest);
         }
