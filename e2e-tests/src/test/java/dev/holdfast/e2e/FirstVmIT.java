@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.e2e.Transcript.Entry;
 import dev.holdfast.host.process.SearchPath;
+import dev.holdfast.operations.local.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -21,21 +23,97 @@ class FirstVmIT {
     private static final String NOT_RUN = "timedatectl|ls /dev/kvm|apt update|wget .*";
     private static final String SMALL_AND_EMULATED = "--emulated --cpus 1 --memory 1GiB --size 1GiB";
 
-    private final LabMachines lab = new LabMachines("a", "b", "c", "client");
-    private final PageReader reader = new PageReader(lab);
+    private LabMachines lab;
+    private PageReader reader;
 
     @AfterEach
     void removeMachines() {
-        lab.close();
+        if (lab != null) {
+            lab.close();
+        }
     }
 
     @Test
     void thePageLeadsToAMirroredVmThatKeepsItsFileThroughAMigrationAndAPulledPlug(@TempDir Path downloads)
             throws Exception {
+        switchOn("");
+        addIfupdown(downloads);
+        followPage();
+    }
+
+    @Test
+    void onDebian13TheVmAlsoOutlivesTheCareOfItsHost() throws Exception {
+        switchOn("infra/ci/debian-13");
+        assertThat(lab.run("a", "cat /etc/debian_version")).startsWith("13.");
+        followPage();
+        awaitMirror();
+        String before = bootId();
+        String owner = lab.run("a", "holdfast guest list -o tsv | awk '$1 == \"shop\" { print $3 }'")
+                .strip();
+
+        reloadNetwork(owner);
+        assertThat(bootId()).as("after the reloads of the network").isEqualTo(before);
+
+        lab.run(owner, "apt install -y --reinstall ./holdfast_amd64.deb && systemctl reload holdfast@" + owner);
+        awaitMirror();
+        assertThat(bootId()).as("after an update of the package").isEqualTo(before);
+
+        reboot(owner);
+        awaitMirror();
+        assertThat(bootId()).as("after a reboot of its host").isEqualTo(before);
+        lab.run("a", "holdfast audit && holdfast replay");
+    }
+
+    private void reloadNetwork(String owner) {
+        lab.run(owner, "systemctl restart networking");
+        await("holdfast events | grep 'had left the bridge br0, and was put back'");
+        lab.run(owner, "ifdown br0");
+        await("holdfast status | grep 'the bridge br0 is missing'");
+        assertThat(lab.succeeds("a", "holdfast status | grep 'All is well'")).isFalse();
+        lab.run(owner, "ifup br0");
+        await("! holdfast status | grep disconnected");
+    }
+
+    /** The machine's systemd may not reboot the kernel, so it ends. */
+    private void reboot(String host) {
+        lab.run(host, "systemctl --no-block reboot");
+        assertThat(Waiting.until(() -> lab.pids(host).isEmpty(), Duration.ofMinutes(5), Duration.ofSeconds(1)))
+                .as("it shuts down")
+                .isTrue();
+        lab.off(host);
+        lab.on(host);
+        assertThat(lab.run(
+                        host,
+                        "journalctl --boot -1 -o cat _PID=1 | grep -E '^Stopp.* (holdfast@|systemd-user-sessions)'"))
+                .as("logins for replication over ssh work until the guests have left")
+                .containsSubsequence("Stopped holdfast@", "Stopping systemd-user-sessions");
+    }
+
+    private void awaitMirror() {
+        await(
+                "holdfast status > status; grep '3 of 3 voters live' status && grep -E '^shop +running .* yes .*in sync' status");
+    }
+
+    private void await(String condition) {
+        lab.run("a", "until " + condition + "; do sleep 2; done");
+    }
+
+    /** @param recipe the script that makes their root file system; empty for that of this host */
+    private void switchOn(String recipe) throws Exception {
         assumeTrue(SearchPath.here().has("mmdebstrap"), "infra/ci/prepare installs it");
+        String root = recipe.isEmpty()
+                ? ""
+                : Command.run(0, Path.of(".."), List.of(recipe)).strip();
+        lab = new LabMachines(root, List.of("a", "b", "c", "client"));
+        reader = new PageReader(lab);
+    }
+
+    private void followPage() throws Exception {
         String page = Files.readString(Path.of("..", "docs", "first-vm.md"));
         assertThat(page).as("what the page admits").contains(SMALL_AND_EMULATED);
-        prepareHosts(downloads);
+        reader.prepareBareHosts();
+        // Debian's installer leaves a second card without an address.
+        LabMachines.VOTERS.forEach(host -> lab.run(host, "ip address flush dev eth1"));
         prepareImageAndClient();
 
         for (List<Entry> block : Transcript.of(page)) {
@@ -87,14 +165,13 @@ class FirstVmIT {
         return lab.run("client", "ssh debian@10.88.0.60 cat /proc/sys/kernel/random/boot_id");
     }
 
-    /** Debian's installer leaves ifupdown, and a second card without an address. The lab's own host must not get ifupdown. */
-    private void prepareHosts(Path downloads) throws Exception {
+    /** Debian's installer leaves ifupdown. The lab's own host must not get it. */
+    private void addIfupdown(Path downloads) throws Exception {
         Command.run(0, downloads, List.of("sh", "-c", "apt-get download ifupdown bridge-utils && tar -cf debs *.deb"));
-        reader.prepareBareHosts();
         for (String host : LabMachines.VOTERS) {
             lab.copy(downloads.resolve("debs"), host, "/tmp/debs");
             lab.run(host, "cd /tmp && tar -xf debs && dpkg --force-unsafe-io -i *.deb");
-            lab.run(host, "ip address flush dev eth1 && mkdir /dev/net && mknod -m 666 /dev/net/tun c 10 200");
+            lab.run(host, "mkdir /dev/net && mknod -m 666 /dev/net/tun c 10 200");
         }
     }
 

@@ -16,7 +16,8 @@ record LabDatabase(LabMachines lab) {
     private static final String PSQL =
             "psql -qAt 'host=10.0.2.15 user=shop dbname=postgres connect_timeout=5 tcp_user_timeout=10000 keepalives_idle=5'";
 
-    private record Row(double seconds, String id) {}
+    /** @param seconds when it was acknowledged, since 1970 */
+    record Row(double seconds, String id) {}
 
     /** Gives each machine br0 on eth1, at every boot. */
     void makeBridges() {
@@ -61,8 +62,12 @@ record LabDatabase(LabMachines lab) {
                 replication: {mode: synchronous}
                 """);
         lab.run("a", "holdfast guest add db.yaml");
-        lab.run("client", "until " + PSQL + " -c 'CREATE TABLE rows (id uuid)'; do sleep 2; done");
+        beginLoad();
         lab.run("a", "holdfast guest set db 'nodes.allowed=[a, b, c]'");
+    }
+
+    void beginLoad() {
+        lab.run("client", "until " + PSQL + " -c 'CREATE TABLE rows (id uuid)'; do sleep 2; done");
         lab.write("client", "commit", """
                 while sleep 1; do
                   echo 'INSERT INTO rows VALUES (gen_random_uuid()) RETURNING id \\watch 0.05' | %s
@@ -76,7 +81,7 @@ record LabDatabase(LabMachines lab) {
         int from = awaitCommit().size();
         meanwhile.run();
         List<Row> rows = awaitCommit();
-        Set<String> kept = new HashSet<>(lines(PSQL + " -c 'SELECT id FROM rows'"));
+        Set<String> kept = kept();
         assertThat(rows.stream().filter(row -> !kept.contains(row.id())))
                 .as("lost rows")
                 .isEmpty();
@@ -84,6 +89,10 @@ record LabDatabase(LabMachines lab) {
                 .mapToDouble(at -> rows.get(at).seconds() - rows.get(at - 1).seconds())
                 .max()
                 .orElseThrow();
+    }
+
+    Set<String> kept() {
+        return new HashSet<>(lines(PSQL + " -c 'SELECT id FROM rows'"));
     }
 
     String startTime() {
@@ -98,7 +107,7 @@ record LabDatabase(LabMachines lab) {
         return acknowledged();
     }
 
-    private List<Row> acknowledged() {
+    List<Row> acknowledged() {
         return lines("cat rows").stream()
                 .filter(line -> line.matches("\\S+ \\S{36}"))
                 .map(line -> line.split(" "))

@@ -34,12 +34,20 @@ final class LabMachines implements AutoCloseable {
     private final Path folder = Path.of("/var/tmp", "holdfast-machines-" + UUID.randomUUID());
     private final Thread removal = new Thread(() -> control("gone"), "end-of-lab-machines");
 
+    private final String root;
+
     /** Switches these machines on. */
     LabMachines(String... names) {
+        this("", List.of(names));
+    }
+
+    /** @param root their root file system; empty for that of this host */
+    LabMachines(String root, List<String> names) {
+        this.root = root;
         SharedMachines.end();
         Runtime.getRuntime().addShutdownHook(removal);
         control("make");
-        Stream.of(names).forEach(this::on);
+        names.forEach(this::on);
     }
 
     static boolean arePossible() {
@@ -166,6 +174,7 @@ final class LabMachines implements AutoCloseable {
     private ProcessBuilder command(List<String> words) {
         ProcessBuilder command = new ProcessBuilder(words);
         command.environment().put("MACHINES", folder.toString());
+        command.environment().put("MACHINES_ROOT", root);
         return command;
     }
 }

@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# clinic-host.sh NODE ADDRESS SHARED: runs on infra/ci/emulated-host, and makes it a host of ClinicCaseIT. The shared folder holds the
+# node's folder and the package's launcher. The host runs each script that appears there as NODE.todo, and renames it NODE.done.
+set -euo pipefail
+node=$1 address=$2 shared=$3
+unset JAVA_HOME
+
+# Both avoid faults of the emulator: see docs/testing.md.
+qemu=/usr/bin/qemu-system-x86_64
+mv $qemu $qemu-unpinned
+# shellcheck disable=SC2016 # the wrapper expands them
+printf '%s\n' '#!/bin/sh' 'exec taskset --cpu-list 1 "$0-unpinned" "$@"' > $qemu
+chmod 755 $qemu
+$qemu -accel kvm -m 16 -nodefaults -display none -S -daemonize
+
+ip address add "$address/24" dev eth0
+ip link set eth0 up
+ip link add br0 up type bridge forward_delay 0
+ip link set eth1 master br0 up
+ip address add "10.0.2.${address##*.}/24" dev br0
+modprobe i6300esb
+zpool create -o ashift=12 tank raidz1 /dev/vdb /dev/vdc /dev/vdd
+zpool status tank
+tr -d - < /proc/sys/kernel/random/uuid > /etc/machine-id
+
+cp "$shared/holdfast" /usr/bin/
+mkdir -p /var/lib/holdfast
+cp -a "$shared/$node" /var/lib/holdfast/
+rm -rf "/var/lib/holdfast/$node/logs"
+mkdir "$shared/logs-$node"
+ln -s "$shared/logs-$node" "/var/lib/holdfast/$node/logs"
+holdfast node run "/var/lib/holdfast/$node" &
+
+while kill -0 $!; do
+  if [ -f "$shared/$node.todo" ]; then
+    bash -ex "$shared/$node.todo"
+    mv "$shared/$node.todo" "$shared/$node.done"
+  fi
+  sleep 2
+done
