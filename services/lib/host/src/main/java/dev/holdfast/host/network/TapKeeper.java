@@ -17,11 +17,13 @@ public final class TapKeeper {
 
     /** What a check has found. */
     public sealed interface State {
+        /** It is on its bridge, and up. */
         record Connected() implements State {}
 
         /** The next check will tell. */
         record Changing() implements State {}
 
+        /** This check has put it on its bridge. */
         record PutBack() implements State {}
 
         /** @param reason begins with a small letter, and has no full stop */

@@ -48,8 +48,8 @@ final class HardwareChecks {
                         Check.note(
                                 "secure-boot",
                                 node,
-                                "its OVMF lacks Microsoft's certificates of 2023, so a new machine boots no loader that has only that signature",
-                                "add them with virt-fw-vars: see 'TPM and Secure Boot' in the manual. Machines that boot today go on booting"));
+                                "its OVMF lacks Microsoft's certificates of 2023, so a new machine boots no loader that needs them",
+                                "add them as 'TPM and Secure Boot' in the manual shows. Machines that boot today go on booting"));
             default -> Optional.empty();
         };
     }
