@@ -27,6 +27,11 @@ class NetworkReloadIT {
             iface br0 inet manual
                 bridge_ports eth1
             """;
+    /** Debian 13's package fails without that folder. */
+    private static final String INSTALL_IFUPDOWN2 = """
+            dpkg --force-conflicts -r ifupdown && dpkg --force-confold -i ifupdown2_*.deb &&
+            mkdir -p /etc/iproute2/rt_tables.d && systemctl daemon-reload""";
+
     private static final String NETWORKD = """
             rm /etc/network/interfaces.d/br0 && ip link delete br0 && cd /etc/systemd/network &&
             printf '[NetDev]\\nName=br0\\nKind=bridge\\n' > br0.netdev &&
@@ -61,7 +66,7 @@ class NetworkReloadIT {
             assertThat(reload(lab, keeper, "ifdown br0 && sleep 4 && ifup br0")).isTrue();
             assertThat(keeper.output()).contains("the bridge br0 is missing");
 
-            reload(lab, keeper, "dpkg --force-conflicts -r ifupdown && dpkg --force-confold -i ifupdown2_*.deb");
+            reload(lab, keeper, INSTALL_IFUPDOWN2);
             reload(lab, keeper, "ifreload -a");
             reload(lab, keeper, "systemctl restart networking");
             // What Proxmox builds into its ifupdown2.

@@ -250,6 +250,9 @@ final class RunLifecycle implements AutoCloseable {
         }
         StartedProgram program = started.run().program();
         endProbe();
+        if (state instanceof Watched watched) {
+            watched.watch().leaveCardsAlone();
+        }
         Answer<Exit> ended = program.end(
                 started.run().order().spec().stopGrace(), grace -> guard.stop(order.guest(), order.epoch(), grace));
         Refusal refusal = ended.refusal().orElse(null);

@@ -228,9 +228,14 @@ final class RunWatch implements AutoCloseable {
         return null;
     }
 
+    /** A person may have to unplug a machine that does not end. */
+    void leaveCardsAlone() {
+        cards.ifPresent(CardWatch::close);
+    }
+
     @Override
     public void close() {
-        cards.ifPresent(CardWatch::close);
+        leaveCardsAlone();
         thread.interrupt();
     }
 }

@@ -1,9 +1,11 @@
 package dev.holdfast.replication.transfer;
 
+import dev.holdfast.core.volume.Ancestor;
 import dev.holdfast.replication.transport.Bandwidth;
 import dev.holdfast.replication.transport.Connection;
 import dev.holdfast.storage.manifest.WrongContent;
 import dev.holdfast.storage.volume.Increment;
+import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -114,13 +116,21 @@ final class Sending {
 
     /** The rest of what was cut comes first: it is the shortest way to something newer than the base. */
     private Increment increment(Answer.Accept accept) throws IOException {
-        if (accept.rest().isPresent()) {
+        if (accept.rest().isPresent() && (accept.base().isEmpty() || isOfThisHistory(accept.rest().get().snapshot()))) {
             Optional<Increment> rest = driver.resume(hello.volume(), accept.rest().get());
             if (rest.isPresent()) {
                 return rest.get();
             }
         }
         return driver.increment(hello.volume(), accept.base(), hello.snapshot());
+    }
+
+    /** A snapshot of an earlier run may hold writes that a failover or a rollback has given up since. */
+    private boolean isOfThisHistory(String id) throws IOException {
+        return id.equals(hello.snapshot()) || driver.find(hello.volume(), id).map(StoredSnapshot::snapshot)
+                .filter(cut -> cut.epoch() == hello.epoch()
+                        || hello.ancestor().equals(Optional.of(new Ancestor(cut.epoch(), cut.sequence()))))
+                .isPresent();
     }
 
     private SendOutcome conclude(Answer verdict, Increment increment, long bytes, Duration took) throws IOException {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 public final class TapKeeper {
     private final Tap tap;
     private boolean wasAmiss;
+    /** False while somebody else may have put it on the bridge, which gives it the bridge's default VLAN. */
+    private boolean hasItsVlan;
 
     /** What a check has found. */
     public sealed interface State {
@@ -49,6 +51,7 @@ public final class TapKeeper {
                     tap.name() + " cannot be put on the bridge " + tap.bridge() + ": " + failed.getMessage());
         }
         wasAmiss = state instanceof State.Changing || state instanceof State.Disconnected;
+        hasItsVlan = !wasAmiss;
         return wasAmiss && !mayAct ? new State.Changing() : state;
     }
 
@@ -66,6 +69,9 @@ public final class TapKeeper {
             return new State.Disconnected("the bridge " + tap.bridge() + " does not filter VLANs any more");
         }
         if (port.master() == bridge.index()) {
+            if (tap.vlan() != Tap.NO_VLAN && !hasItsVlan) {
+                BridgeVlans.confine(port, tap.vlan());
+            }
             return port.up()
                     ? new State.Connected()
                     : new State.Disconnected("its interface " + tap.name() + " is down");

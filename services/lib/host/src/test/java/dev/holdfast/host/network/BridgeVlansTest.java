@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class BridgeVlansTest {
     private static final String BRIDGE = "ip link add name br0 up type bridge vlan_filtering 1 vlan_default_pvid 7";
+    private static final String PUT_BACK_BY_HAND = "c120";
     /** Sends a broadcast into each interface as its machine would, and prints those where it comes out untagged. */
     private static final String MACHINES = """
             import fcntl, os, select, struct, sys, time
@@ -40,7 +41,13 @@ class BridgeVlansTest {
                 Command.of("ip", "link", "set", "dev", name, "nomaster", "down").run();
                 TapKeeper keeper = new TapKeeper(tap);
                 keeper.check();
-                assertThat(keeper.check()).isEqualTo(new TapKeeper.State.PutBack());
+                if (name.equals(PUT_BACK_BY_HAND)) {
+                    Command.of("ip", "link", "set", "dev", name, "master", "br0", "up")
+                            .run();
+                    assertThat(keeper.check()).isEqualTo(new TapKeeper.State.Connected());
+                } else {
+                    assertThat(keeper.check()).isEqualTo(new TapKeeper.State.PutBack());
+                }
             }
         }
     }

@@ -37,6 +37,16 @@ class HardwareChecksTest {
     }
 
     @Test
+    void aCacheThatGivesMemoryBackSlowlyIsANote() {
+        assertThat(HardwareChecks.of("a", "zfs-cache\t\t0\t10000\n", false, NOW))
+                .singleElement()
+                .asString()
+                .contains("half of the memory", "zfs_arc_shrinker_limit=0");
+        assertThat(HardwareChecks.of("a", "zfs-cache\t\t4294967296\t0\n", false, NOW))
+                .isEmpty();
+    }
+
+    @Test
     void aMachineOnLocalTimeNeedsTheSameZoneEverywhere() {
         Map<String, String> nodes = Map.of("a", "zone\terp\t\tUTC+01:00 and UTC+02:00", "b", "zone\terp\t\tUTC+00:00");
 

@@ -61,7 +61,7 @@ class CloudInitOfCopyTest {
 
         assertThat(onDisc("meta-data")).contains("\"web-test\"");
         assertThat(onDisc("user-data")).contains("qemu-guest-agent");
-        assertThat(onDisc("network-config")).isEmpty();
+        assertThat(onDisc("network-config")).contains("\"dhcp4\":true", "\"dhcp-identifier\":\"mac\"");
     }
 
     @Test

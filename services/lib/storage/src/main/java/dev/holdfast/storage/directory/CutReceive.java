@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -29,10 +31,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CutReceive {
     static final String NO_BASE = "-";
+    static final Duration KEPT_FOR = Duration.ofDays(7);
+    static final int MOST_FAILURES_IN_PLACE = 10;
     private static final String POSITION = "position";
 
     private final GuestVolume volume;
     private boolean isLoaded;
+    private int failuresInPlace;
     private @Nullable State state;
 
     /** @param newest the newest snapshot here when the receive began. With another one, the offer is out of date */
@@ -52,7 +57,7 @@ final class CutReceive {
         if (known == null) {
             return Optional.empty();
         }
-        boolean hasBase = known.base().equals(NO_BASE) || volume.store.exists(known.base());
+        boolean hasBase = known.base().equals(NO_BASE) || isSound(known.base());
         // Release 0.4 sweeps these pages.
         if (!hasBase || !known.newest().equals(newest()) || !arrived().stream().allMatch(volume.images::hasIndexes)) {
             discard();
@@ -93,8 +98,42 @@ final class CutReceive {
                 Durable.replace(
                         volume.layout.resume().resolve(id).resolve(POSITION), line.getBytes(StandardCharsets.US_ASCII));
                 state = new State(id, base, before.newest(), before.images(), position);
+                failuresInPlace = 0;
             }
         }
+    }
+
+    /** Gives the pages up if receives keep failing at the same place. A newer snapshot may do better. */
+    synchronized void noteFailure() throws IOException {
+        if (++failuresInPlace >= MOST_FAILURES_IN_PLACE) {
+            discard();
+        }
+    }
+
+    /** Frees the pages now, unless a receive is under way. */
+    void free() throws IOException {
+        if (Files.exists(volume.layout.resume()) && volume.receiveLock.tryLock()) {
+            try {
+                discard();
+                volume.images.tidy();
+            } finally {
+                volume.receiveLock.unlock();
+            }
+        }
+    }
+
+    /** The sender has let go of that snapshot by then. */
+    void freeIfExpired() throws IOException {
+        State known = state().orElse(null);
+        if (known != null
+                && hasExpired(volume.layout.resume().resolve(known.snapshot()).resolve(POSITION))) {
+            free();
+        }
+    }
+
+    /** Whether no transfer has written that file for a week. */
+    static boolean hasExpired(Path file) {
+        return Instant.ofEpochMilli(file.toFile().lastModified()).plus(KEPT_FOR).isBefore(Instant.now());
     }
 
     /** The next sweep frees the pages that no snapshot names. */
@@ -107,6 +146,12 @@ final class CutReceive {
             pages.forEach(volume.images::release);
         }
         state = null;
+        failuresInPlace = 0;
+    }
+
+    /** A damaged base is healed by a whole copy, which an offer would keep away. */
+    private boolean isSound(String base) throws IOException {
+        return volume.store.exists(base) && !volume.needsWholeCopy && !volume.isSuspect(base);
     }
 
     private String newest() throws IOException {

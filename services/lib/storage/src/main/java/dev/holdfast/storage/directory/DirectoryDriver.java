@@ -223,6 +223,11 @@ public final class DirectoryDriver implements VolumeDriver {
 
     @Override
     public Optional<Scrub> scrub(String guest) {
+        try {
+            volume(guest).cut.freeIfExpired();
+        } catch (IOException failed) {
+            // The next pass tries again.
+        }
         return Optional.of(volume(guest).scrub(this));
     }
 
@@ -438,6 +443,7 @@ public final class DirectoryDriver implements VolumeDriver {
     @Override
     public void prepare(String guest, String snapshot) throws IOException {
         withLive(guest, live -> {
+            volume(guest).cut.free();
             live.prepare(snapshot);
             return null;
         });

@@ -49,12 +49,14 @@ final class ReceiveWork {
         ReceiveOutcome outcome = tryReceive(greatestEpoch);
         // A node that stops interrupts the receive, which may look like an error of the disk.
         boolean mayGoOn = outcome instanceof Failed failed && (failed.reason() == Reason.CUT || failed.reason() == Reason.IO);
-        if (!mayGoOn) {
-            try {
+        try {
+            if (mayGoOn) {
+                volume.cut.noteFailure();
+            } else {
                 volume.cut.discard();
-            } catch (IOException e) {
-                // The next receive tries again, and fails with the reason if it cannot.
             }
+        } catch (IOException e) {
+            // The next receive tries again, and fails with the reason if it cannot.
         }
         return outcome;
     }

@@ -27,7 +27,9 @@ final class Retention {
 
     void noteCommon(String node, String snapshot) throws IOException {
         note(node, "", snapshot);
-        Files.deleteIfExists(volume.layout.common().resolve(node + UNDER_WAY));
+        synchronized (volume) {
+            Files.deleteIfExists(volume.layout.common().resolve(node + UNDER_WAY));
+        }
     }
 
     void noteUnderWay(String node, String snapshot) throws IOException {
@@ -72,7 +74,9 @@ final class Retention {
         Set<String> common = new HashSet<>();
         if (Files.isDirectory(volume.layout.common())) {
             for (Path node : FileTree.children(volume.layout.common())) {
-                common.add(Files.readString(node).trim());
+                if (!node.toString().endsWith(UNDER_WAY) || !CutReceive.hasExpired(node)) {
+                    common.add(Files.readString(node).trim());
+                }
             }
         }
         return common;

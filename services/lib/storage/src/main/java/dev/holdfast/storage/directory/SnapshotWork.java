@@ -18,6 +18,7 @@ import dev.holdfast.storage.capture.LiveTree;
 import dev.holdfast.storage.capture.PausedCapture;
 import dev.holdfast.storage.capture.Scratch;
 import dev.holdfast.storage.image.ImageDelta;
+import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.manifest.Entry;
 import dev.holdfast.storage.manifest.EntryRules;
 import dev.holdfast.storage.manifest.Form;
@@ -210,7 +211,7 @@ final class SnapshotWork {
         long before = Long.MAX_VALUE;
         for (long left = unread(tree); left > SOON_READ && left <= before / 2; left = unread(tree)) {
             Capture capture = new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none())
-                    .capture(tree, known, workers);
+                    .capture(reflink ? withoutLargeFiles(tree) : tree, known, workers);
             known = new Known(capture.stable(quiet), capture.changes());
             tree = syncedTree();
             if (!reflink && disks.isEmpty() && restless(capture, tree) > WORTH_A_DRAFT && drafts < MOST_DRAFTS) {
@@ -228,6 +229,14 @@ final class SnapshotWork {
         new Comparison(path -> LiveInput.open(layout.live(), path), reference, scratch, PauseLimit.none()).capture(tree, known, workers);
         scratch.close();
         scratch = nextScratch();
+    }
+
+    /** The pause clones those at little cost. Reading one that keeps changing would fill the scratch file in each round. */
+    private LiveTree withoutLargeFiles(LiveTree tree) {
+        return tree.without(path -> {
+            LiveFile file = tree.files().get(path);
+            return file.size() > Blocks.PART && !known.holds(file);
+        });
     }
 
     /** The work that is left for the pause, in bytes to read. */

@@ -16,6 +16,8 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -94,6 +96,45 @@ class ResumedReceiveTest {
 
         assertThat(target.driver.resumable(Store.GUEST)).isEmpty();
         assertThat(target.guestFolder().resolve("images").resolve(DISK)).isEmptyDirectory();
+    }
+
+    @Test
+    void receivesThatKeepFailingInOnePlaceGiveThePagesUp() throws IOException {
+        stream(rest());
+        for (int failures = 1; failures < CutReceive.MOST_FAILURES_IN_PLACE; failures++) {
+            assertThat(target.driver.resumable(Store.GUEST)).isPresent();
+            receive(MIB);
+        }
+
+        assertThat(target.driver.resumable(Store.GUEST)).isEmpty();
+    }
+
+    @Test
+    void afterAWeekBothNodesLetGo() throws IOException {
+        snapshot(2);
+        FileTime longAgo =
+                FileTime.from(Instant.now().minus(CutReceive.KEPT_FOR).minusSeconds(60));
+        Files.setLastModifiedTime(owner.guestFolder().resolve("common/b+sending"), longAgo);
+        Files.setLastModifiedTime(target.guestFolder().resolve("resume/" + first.id() + "/position"), longAgo);
+
+        target.driver.scrub(Store.GUEST);
+
+        assertThat(target.guestFolder().resolve("images").resolve(DISK)).isEmptyDirectory();
+        assertThat(owner.driver.retain(Store.GUEST, 1, Set.of())).containsExactly(first.id());
+    }
+
+    @Test
+    void aPromotionFreesThePagesOfANewerSnapshot() throws IOException {
+        receive(length);
+        write(MIBS - 1);
+        long increment = stream(owner.driver.increment(
+                Store.GUEST, Optional.of(first.id()), snapshot(2).id()));
+        receive(increment - MIB);
+        assertThat(target.driver.resumable(Store.GUEST)).isPresent();
+
+        target.promoteOrFail(2);
+
+        assertThat(target.guestFolder().resolve("resume")).doesNotExist();
     }
 
     /** Over the beginning of the disk, which is large enough to be an image. */
