@@ -94,7 +94,7 @@ class ManualRemediesIT {
         assertThat(printed).containsPattern("(c_max +4 +4294967296\\s+0\\s+){2}");
     }
 
-    private static LabMachines debian13() {
+    private static LabMachines debian13() throws Exception {
         assumeTrue(SearchPath.here().has("mmdebstrap"), "infra/ci/prepare installs it");
         return new LabMachines(
                 Command.run(0, REPOSITORY, List.of("infra/ci/debian-13")).strip(), List.of("a"));
