@@ -19,7 +19,8 @@ ip link add br0 up type bridge forward_delay 0
 ip link set eth1 master br0 up
 ip address add "10.0.2.${address##*.}/24" dev br0
 modprobe i6300esb
-zpool create -o ashift=12 tank raidz1 /dev/vdb /dev/vdc /dev/vdd
+# ZFS takes a whole disk only with udev, which this host lacks.
+zpool create -o ashift=12 tank raidz1 /dev/vdb1 /dev/vdc1 /dev/vdd1
 zpool status tank
 tr -d - < /proc/sys/kernel/random/uuid > /etc/machine-id
 

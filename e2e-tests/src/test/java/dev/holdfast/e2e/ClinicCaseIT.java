@@ -115,6 +115,7 @@ class ClinicCaseIT {
                 done
                 for disk in 1 2 3; do
                   truncate -s 2G $node$disk.raw
+                  echo , | sfdisk --quiet $node$disk.raw
                   devices+=(-drive if=none,id=z$disk,file=$PWD/$node$disk.raw,format=raw,cache=unsafe -device virtio-blk-pci,drive=z$disk)
                 done
                 systemd-run -u host-$node -E HOME -E HOLDFAST_DEBIAN=trixie -p StandardOutput=append:$shared/$node.out \\

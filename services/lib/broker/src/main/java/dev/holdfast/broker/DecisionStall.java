@@ -24,6 +24,9 @@ final class DecisionStall {
     /** A heartbeat may be this late, and the log still moves. */
     private static final Duration LATE = Duration.ofMillis(500);
 
+    /** Between heartbeats that are set far apart, there is nothing to commit. */
+    private static final Duration LONGEST_STEP = Duration.ofMillis(1_500);
+
     private static final int MOST_DOUBLINGS = 6;
 
     /**
@@ -60,7 +63,8 @@ final class DecisionStall {
         if (moves) {
             Duration gap = now.minus(moved.now());
             boolean stood = gap.compareTo(beat.plus(LATE)) > 0;
-            movedFor = movedFor.plus(stood ? beat : gap);
+            Duration step = stood ? beat : gap;
+            movedFor = movedFor.plus(step.compareTo(LONGEST_STEP) > 0 ? LONGEST_STEP : step);
             movesSince = stood ? now : movesSince;
         }
         if (sighting.logEnd() != moved.logEnd()) {

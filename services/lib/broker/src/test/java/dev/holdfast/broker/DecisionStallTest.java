@@ -39,6 +39,17 @@ class DecisionStallTest {
     }
 
     @Test
+    void heartbeatsThatAreSetFarApartAreNoStall() {
+        for (int look = 1; look < 1_000; look++) {
+            now = now.plus(LOOK);
+            logEnd += look % 20 == 0 ? 3 : 0;
+            committed += look % 20 == 6 ? 1 : 0;
+            DecisionStall.Sighting sighting = new DecisionStall.Sighting(now, logEnd, committed, committed, handedOut);
+            assertThat(stall.isStalled(sighting, Duration.ofSeconds(5))).isFalse();
+        }
+    }
+
+    @Test
     void afterAStandstillTheDecisionMakerHasTimeToFindTheNewLeader() {
         for (int look = 0; look < 1_000; look++) {
             logEnd += look < 10 ? 1 : 0;
