@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # clinic-host.sh NODE ADDRESS SHARED: runs on infra/ci/emulated-host, and makes it a host of ClinicCaseIT. The shared folder holds the
-# node's folder and the package's launcher. The host runs each script that appears there as NODE.todo, and renames it NODE.done.
+# node's folder and the package's launcher. The host runs each script that appears there as NODE.todo, and renames it NODE.done
+# if it succeeds.
 set -euo pipefail
 node=$1 address=$2 shared=$3
 unset JAVA_HOME
@@ -34,8 +35,8 @@ holdfast node run "/var/lib/holdfast/$node" &
 
 while kill -0 $!; do
   if [ -f "$shared/$node.todo" ]; then
-    bash -ex "$shared/$node.todo"
-    mv "$shared/$node.todo" "$shared/$node.done"
+    mv "$shared/$node.todo" "$shared/$node.running"
+    bash -ex "$shared/$node.running" && mv "$shared/$node.running" "$shared/$node.done"
   fi
   sleep 2
 done

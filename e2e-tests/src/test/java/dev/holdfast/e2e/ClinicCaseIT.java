@@ -28,7 +28,7 @@ class ClinicCaseIT {
     private static final String SHARED = "/var/tmp/shared";
     private static final String HOLDFAST = "HOLDFAST_DATA=$HOME/cluster holdfast ";
     /** An emulated host runs Java some twenty times slower. */
-    private static final String TIMING = "lease=60s wd=30s beat=3s feed=3s";
+    private static final String TIMING = "lease=60s wd=30s feed=3s";
 
     private static final String GUEST = """
             name: db
@@ -126,11 +126,10 @@ class ClinicCaseIT {
     }
 
     private void addDatabase(String image) {
-        lab.run("client", "cp --sparse=always %s %s/db.raw".formatted(image, SHARED));
-        onHost(
-                "d",
-                "holdfast guest import %s/db.raw --name db --bridge br0 --address 10.0.2.15 --port 5432 --timeout 5m"
-                        .formatted(SHARED));
+        lab.run("client", "cp --sparse=always %s %s/db.raw && cp cluster/cluster.yaml %<s".formatted(image, SHARED));
+        onHost("d", """
+                cp %s/cluster.yaml /var/lib/holdfast
+                holdfast guest import %<s/db.raw --node /var/lib/holdfast/d --name db --timeout 5m""".formatted(SHARED));
         lab.write("client", "db.yaml", GUEST);
         lab.run("client", HOLDFAST + "guest add db.yaml");
         await("the first answer", HOLDFAST + "guest list | grep -E '^db +running .* yes '");
