@@ -71,10 +71,11 @@ class ClinicCaseIT {
                         "ip link set d0 down; ip link set d1 down; systemctl kill -s KILL host-d; echo $EPOCHREALTIME")
                 .strip());
 
-        await("a commit on e", "awk '$1 > %.0f + 10' rows | grep -q .".formatted(pulledAt));
+        await("a commit on e", "awk '$1 + 0 > %.0f + 10' rows | grep -q .".formatted(pulledAt));
         assertOnlyTheLastMinuteIsLost(pulledAt);
-        assertThat(onHost("e", "pgrep -af 'qemu-system.*system.raw' && zfs list"))
-                .contains("accel=kvm", "tank/holdfast");
+        assertThat(onHost("e", "pgrep -af qemu-system | grep -v daemonize; zfs list"))
+                .containsPattern("accel[= ]kvm")
+                .contains("tank/holdfast/db/live");
         assertThat(lab.run("client", HOLDFAST + "guest list")).containsPattern("db +running +e ");
         lab.run("client", HOLDFAST + "audit && " + HOLDFAST + "replay");
     }

@@ -92,7 +92,8 @@ record LabDatabase(LabMachines lab) {
     }
 
     Set<String> kept() {
-        return new HashSet<>(lines(PSQL + " -c 'SELECT id FROM rows'"));
+        String patient = "psql -qAt 'host=10.0.2.15 user=shop dbname=postgres connect_timeout=120'";
+        return new HashSet<>(lines(patient + " -c 'SELECT id FROM rows'"));
     }
 
     String startTime() {
