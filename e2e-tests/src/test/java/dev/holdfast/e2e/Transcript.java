@@ -17,7 +17,7 @@ final class Transcript {
 
     record Entry(String machine, String command, String shown) {
 
-        /** Whether the page's lines are there, in their order. "…" is any text; numbers, codes and nodes' letters may differ. */
+        /** Whether the page's lines are there, in their order. "…" is any text; numbers, times, codes and nodes' letters may differ. */
         boolean isShownBy(String printed) {
             String rest = general(printed);
             for (String piece : general(compared()).split("[…\n]")) {
@@ -42,7 +42,8 @@ final class Transcript {
         }
 
         private static String general(String text) {
-            return text.replaceAll(LabMachines.CODE, "CODE").replaceAll("\\d+", "0").replaceAll("\\b[abc]\\b", "N").replaceAll(" +", " ");
+            return text.replaceAll(LabMachines.CODE, "CODE").replaceAll("\\d+", "0").replaceAll("\\b[abc]\\b", "N").replaceAll(" +", " ")
+                    .replaceAll("\\b(0 m 0 s|0 m|0\\.0 s)\\b", "0 s");
         }
     }
 
