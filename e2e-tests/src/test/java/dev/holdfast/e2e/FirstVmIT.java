@@ -81,12 +81,18 @@ class FirstVmIT {
                 .as("it shuts down")
                 .isTrue();
         lab.off(host);
-        lab.on(host);
+        boot(host);
         assertThat(lab.run(
                         host,
                         "journalctl --boot -1 -o cat _PID=1 | grep -E '^Stopp.* (holdfast@|systemd-user-sessions)'"))
                 .as("logins for replication over ssh work until the guests have left")
                 .containsSubsequence("Stopped holdfast@", "Stopping systemd-user-sessions");
+    }
+
+    /** The lab gives eth1 an address at each boot, whose route would lead past the bridge. */
+    private void boot(String host) {
+        lab.on(host);
+        lab.run(host, "ip address flush dev eth1; systemctl is-system-running --wait; true");
     }
 
     private void awaitMirror() {
@@ -129,8 +135,8 @@ class FirstVmIT {
         assertThat(lab.run("c", "holdfast receipt shop"))
                 .contains("failover from b")
                 .containsPattern("data lost +none\\. .*mirror on . is in sync");
-        lab.on("b");
-        assertThat(lab.run("b", "systemctl is-system-running --wait; ip -brief address show br0"))
+        boot("b");
+        assertThat(lab.run("b", "ip -brief address show br0"))
                 .as("the bridge after a boot")
                 .containsPattern("UP +10\\.88\\.0\\.12/24");
     }

@@ -41,7 +41,9 @@ public final class LastFailures {
                 Failed before = byGuest.get(over.guest());
                 // That it was ended because it did not answer says less than what it did not answer to.
                 boolean isKnown = before != null && before.epoch() == over.runner().epoch();
-                if (!isKnown && (over.ending() == Ending.FAILED || over.ending() == Ending.REFUSED)) {
+                // The old process of a live migration ends after the new one has started.
+                boolean hasMigrated = started.getOrDefault(over.guest(), 0L) > over.runner().epoch();
+                if (!isKnown && !hasMigrated && (over.ending() == Ending.FAILED || over.ending() == Ending.REFUSED)) {
                     boolean ran = Long.valueOf(over.runner().epoch()).equals(started.get(over.guest()));
                     byGuest.put(over.guest(), new Failed(
                             over.runner().epoch(), new Failure(over.runner().node(), words(over), ran)));

@@ -28,6 +28,14 @@ class LastFailuresTest {
     }
 
     @Test
+    void theEndOfTheOldProcessOfALiveMigrationIsNoFailure() {
+        failures.see(new GuestEvent.StartConfirmed("db", new Runner("b", new Incarnation(1, 1), 8)));
+        failures.see(over(7, Ending.FAILED, "db ended by itself on a under epoch 7: it migrated live"));
+
+        assertThat(failures.all()).isEmpty();
+    }
+
+    @Test
     void aGuestThatAnswersHasNotFailed() {
         failures.see(over(7, Ending.REFUSED, "its user does not exist"));
         failures.see(new GuestEvent.GuestAnswering("db", "a", 8));
