@@ -40,7 +40,7 @@ class RealProcessorsTest {
                 .run()
                 .output();
         List<String> names = Pattern.compile("(?m)^(?:x86)? +(\\S+-v\\d+) ")
-                .matcher(help)
+                .matcher(help.substring(0, help.indexOf("Recognized CPUID flags")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
