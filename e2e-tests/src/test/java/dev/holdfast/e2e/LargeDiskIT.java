@@ -46,12 +46,12 @@ class LargeDiskIT {
     private final CRC32C stagedData = new CRC32C();
     private TestCluster cluster;
 
-    private void addMachine() throws Exception {
+    private void addMachine(long diskBytes) throws Exception {
         String image = Command.run(0, Path.of(".."), List.of("infra/ci/vm-image"))
                 .lines()
                 .toList()
                 .getLast();
-        stage(Path.of(image));
+        stage(Path.of(image), diskBytes);
         cluster.holdfast(
                 0,
                 "guest",
@@ -71,7 +71,7 @@ class LargeDiskIT {
     void aFirstReplicaGoesOnAfterItsTargetWasKilled() throws Exception {
         try (TestCluster own = TestCluster.ofItsOwn("cut", Blueprint.of(3, "default"), _ -> {})) {
             cluster = own;
-            addMachine();
+            addMachine(SIZE);
             Path pages = volume("b").resolve("images/system.raw");
             // The data begins at 1 GiB.
             Path cutAt = pages.resolve(Long.toString(((1L << 30) + DATA * 9 / 10) / (64 * MIB)));
@@ -104,12 +104,12 @@ class LargeDiskIT {
         return sum.getValue();
     }
 
-    /** What reads the whole disk. The backups need a fifth time the data. */
+    /** What reads the whole disk, which has almost no holes here. The backups need a fifth time the data. */
     @Test
     void aFirstReplicaACrashAndTwoBackups() throws Exception {
         try (TestCluster own = TestCluster.ofItsOwn("whole", Blueprint.of(3, "default"), _ -> {})) {
             cluster = own;
-            addMachine();
+            addMachine(DATA + (1L << 30));
             measure("first replica", () -> awaitReplica("b", 0));
             awaitStandby();
             long crashed = epoch();
@@ -145,7 +145,7 @@ class LargeDiskIT {
     void timeFollowsWhatWasWritten() throws Exception {
         try (TestCluster own = TestCluster.ofItsOwn("beside", Blueprint.of(3, "default"), _ -> {})) {
             cluster = own;
-            addMachine();
+            addMachine(SIZE);
             measure(
                     "first snapshot",
                     () -> cluster.await(
@@ -188,12 +188,12 @@ class LargeDiskIT {
                 .formatted(1 << 30, volume(node).resolve("live/system.raw"));
     }
 
-    private void stage(Path image) throws Exception {
+    private void stage(Path image, long diskBytes) throws Exception {
         StagedVolume staged = StagedVolume.of(volume("a").getParent(), Optional.empty(), GUEST);
         Path disk = Files.copy(image, staged.open().resolve("system.raw"));
         byte[] piece = new byte[MIB];
         try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rwd")) {
-            file.setLength(SIZE);
+            file.setLength(diskBytes);
             file.seek(1 << 30);
             for (long done = 0; done < DATA; done += MIB) {
                 random.nextBytes(piece);
