@@ -71,7 +71,7 @@ class NextReleaseTest {
         Function<byte[], byte[]> writer = ofNext("writerOfPaused");
 
         assertThatThrownBy(() -> writer.apply(WrittenValues.inForce().apply(1L))).hasMessageContaining(
-                "cannot be written with guest.reports-value version 4, which is in force: 'holdfast schemas register'");
+                "cannot be written with guest.reports-value version 5, which is in force: 'holdfast schemas register'");
 
         byte[] after = writer.apply(NextReleaseTest.<Function<Long, byte[]>>ofNext("inForce").apply(2L));
         assertThat(NextReleaseTest.<BiFunction<String, byte[], String>>ofNext("reader").apply("guest.reports", after))
