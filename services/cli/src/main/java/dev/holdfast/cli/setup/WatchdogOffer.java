@@ -5,6 +5,7 @@ import dev.holdfast.guard.watchdog.DeviceFacts;
 import dev.holdfast.host.lookup.HardwareWatchdog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +29,7 @@ final class WatchdogOffer {
             say.accept("note: the node will not use a watchdog device: " + unusable.getMessage());
             return Optional.empty();
         }
-        String answer = System.console()
+        String answer = Objects.requireNonNull(System.console())
                 .readLine(
                         "This host has the watchdog device %s (%s). It resets the host if Linux hangs, or if a guest cannot be killed.%n"
                                 + "Use it? [y/N] ",

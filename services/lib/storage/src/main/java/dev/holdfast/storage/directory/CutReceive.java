@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +174,7 @@ final class CutReceive {
             Position position = new Position(
                     Integer.parseInt(words[2]), Integer.parseInt(words[3]), Long.parseUnsignedLong(words[4]));
             List<Image> images = Spill.within(
-                    volume.layout.folder().getParent(),
+                    Objects.requireNonNull(volume.layout.folder().getParent()),
                     () -> Stored.open(folder).images());
             boolean isValid = position.image() >= 0 && position.dataBytes() >= 0;
             return isValid ? new State(folder.getFileName().toString(), words[0], words[1], images, position) : null;
