@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,11 +51,12 @@ final class LabNodes implements VisibleMachines {
             Role.NODE);
 
     private final LabMachines lab = new LabMachines();
-    private final Map<String, LoopFileSystem> disks = new HashMap<>();
+    private final LabDisks disks;
     private final Path folder;
 
     private LabNodes(Path folder) {
         this.folder = folder;
+        this.disks = new LabDisks(lab, folder);
     }
 
     /** @param folder gets the operator's folder, the guests' evidence, and the images of the disks with the nodes' logs */
@@ -85,10 +85,7 @@ final class LabNodes implements VisibleMachines {
                 .isTrue();
         Files.createDirectories(evidence());
         for (String node : NODES) {
-            LoopFileSystem.Type type = node.equals("a") ? LoopFileSystem.Type.EXT4 : LoopFileSystem.Type.XFS;
-            Files.createDirectories(disk(node));
-            disks.put(node, LoopFileSystem.on(disk(node), folder.resolve(node + "." + type), type));
-            lab.mount(node, disk(node), "/var/lib/holdfast");
+            disks.add(node);
             lab.mount(node, evidence(), evidenceSeenByGuests());
             lab.on(node);
             new LabDatabase(lab).makeBridge(node);
@@ -109,10 +106,6 @@ final class LabNodes implements VisibleMachines {
 
     LabMachines lab() {
         return lab;
-    }
-
-    private Path disk(String node) {
-        return folder.resolve("disks").resolve(node);
     }
 
     private boolean isOn(String node) {
@@ -161,15 +154,11 @@ final class LabNodes implements VisibleMachines {
 
     /** Unlike {@link #kill}, this also loses what their kernels had not written yet. */
     void cutPower(String... nodes) {
-        List<LoopFileSystem> theirs = Stream.of(nodes).map(disks::get).toList();
-        lab.freeze(List.of(nodes));
-        theirs.forEach(LoopFileSystem::powerOff);
-        kill(nodes);
-        theirs.forEach(LoopFileSystem::powerOn);
+        disks.cutPower(nodes);
     }
 
     void hangDisk(String node, Duration length) {
-        disks.get(node).hang(length);
+        disks.hang(node, length);
     }
 
     /** Clients still reach the node and its guests. */
@@ -276,7 +265,7 @@ final class LabNodes implements VisibleMachines {
         NodeProcess guard = processes(node, Role.GUARD).stream()
                 .findFirst()
                 .orElseThrow(() -> new IOException("node " + node + " has no guard"));
-        Path run = disk(node).resolve(node).resolve("run");
+        Path run = disks.mountPoint(node).resolve(node).resolve("run");
         Path socket = Path.of("/proc/" + guard.pid() + "/root" + Endpoint.read(run));
         return GuardClient.connect(run, socket, "test", new GuardListener() {});
     }
@@ -311,7 +300,7 @@ final class LabNodes implements VisibleMachines {
         try {
             lab.close();
         } finally {
-            disks.values().forEach(LoopFileSystem::close);
+            disks.close();
         }
     }
 }

@@ -34,10 +34,12 @@ final class LabVault {
     }
 
     void tellNodes() {
-        for (String node : LabMachines.VOTERS) {
-            lab.write(node, "vault.yaml", lab.run(MACHINE, "cat /etc/holdfast-backup/vault.yaml"));
-            assertThat(lab.run(node, step(3, "a"))).contains("It refuses to delete.");
-        }
+        LabMachines.VOTERS.forEach(this::tell);
+    }
+
+    void tell(String node) {
+        lab.write(node, "vault.yaml", lab.run(MACHINE, "cat /etc/holdfast-backup/vault.yaml"));
+        assertThat(lab.run(node, step(3, "a"))).contains("It refuses to delete.");
     }
 
     /** What the page's step of that number has for that prompt, in one shell. */

@@ -34,8 +34,11 @@ public record Topic(
     /** Partitions of every topic. */
     public static final int PARTITIONS = 1;
 
-    /** Replication factor of every topic, whatever the number of nodes. */
+    /** Replication factor of a new topic, unless the cluster has only one voter. */
     public static final short REPLICAS = 3;
+
+    /** Asks Kafka for the brokers' own replication factor. */
+    public static final short BROKERS_REPLICAS = -1;
 
     public Topic {
         carries = List.copyOf(carries);

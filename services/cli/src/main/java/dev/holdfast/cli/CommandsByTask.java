@@ -14,7 +14,7 @@ final class CommandsByTask {
             new Task("Watch the cluster", "status doctor guests replicas events console"),
             new Task("Run guests and protect their data", "guest apply replicate backup balance"),
             new Task("Maintain hosts", "node cluster disarm arm"),
-            new Task("Handle trouble", "why trouble fence accept-loss support"),
+            new Task("Handle trouble", "why trouble fence accept-loss takeover support"),
             new Task("Set up a cluster", "create invite join init settings alerts watchdog drill schemas"),
             new Task("Control access", "security login logout"),
             new Task("Look back", "receipt timeline audit replay what-if export import"),

@@ -1,5 +1,8 @@
 package dev.holdfast.node;
 
+import dev.holdfast.node.process.GrowthWatch;
+import dev.holdfast.node.disk.TakeoverGate;
+
 import dev.holdfast.broker.BrokerKeeper;
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ConfigFile;
@@ -60,7 +63,7 @@ public final class NodeMain {
     /** The parent process is gone. */
     public static final int EXIT_ORPHANED = 3;
 
-    /** It stopped in order and is to be started again, on its new address. */
+    /** It stopped in order and is to be started again, on its new address or with other voters. */
     public static final int EXIT_MOVED = 4;
     /** Property: what its log and its pid file are called, {@code node} if it is not set. */
     public static final String PROCESS = "holdfast.process";
@@ -91,10 +94,15 @@ public final class NodeMain {
             NodeFolder folder = new NodeFolder(file.getParent());
             // A supervisor of another release may have started this process.
             UpgradeCheck.refusal(config.cluster(), folder, config.peers()).ifPresent(why -> end(EXIT_CONFIG, CANNOT_START + why));
+            Set<ServiceName> named = ServiceName.ofNode(List.of(args).subList(1, args.length));
+            TakeoverGate takeover = new TakeoverGate(config, folder, named.contains(ServiceName.HEARTBEAT), why -> end(EXIT_BROKEN, why));
             if (config.cluster().reach() instanceof Addresses) {
                 followAddresses(config, folder);
+                takeover.pass();
             }
-            Set<ServiceName> named = ServiceName.ofNode(List.of(args).subList(1, args.length));
+            if (config.cluster().isAlone()) {
+                followGrowth(config, folder);
+            }
             List<NodeService> services = new ArrayList<>();
             if (config.cluster().secure() && named.contains(ServiceName.HEARTBEAT)) {
                 services.add(AccessKeeper.renewing(config, folder.secrets()));
@@ -105,6 +113,7 @@ public final class NodeMain {
             if (!named.equals(Set.of(ServiceName.BROKER))) {
                 NodeServices own = new NodeServices(config, folder, named);
                 services.add(own);
+                takeover.skip(own::isHeard);
                 if (config.isVoter() && named.contains(ServiceName.HEARTBEAT)) {
                     services.add(VoterAlerts.begin(config, folder, own::look));
                 }
@@ -134,7 +143,15 @@ public final class NodeMain {
             say("node " + config.node() + " restarts on its new address " + address);
             // A node without guests was drained for the move, and only a new incarnation takes guests again.
             GuardLook guard = GuardLook.of(folder.run());
-            MOVES_WITH_GUESTS.set(guard.bearsReload() && guard.guests() > 0);
+            MOVES_WITH_GUESTS.set(guard.bearsReload(config.cluster()) && guard.guests() > 0);
+            System.exit(EXIT_MOVED);
+        });
+    }
+
+    private static void followGrowth(NodeConfig config, NodeFolder folder) {
+        GrowthWatch.start(folder, () -> {
+            say("node " + config.node() + " restarts its process: the cluster has three voters now");
+            MOVES_WITH_GUESTS.set(true);
             System.exit(EXIT_MOVED);
         });
     }

@@ -137,6 +137,10 @@ final class LastIncrement {
     private void send(ReplicateFinal order, Snapshot last, BooleanSupplier isOvertaken) throws InterruptedException {
         reports.accept(new ReplicaReport.SnapshotTaken(
                 order.guest(), owner.node(), owner.incarnation(), last, 0, true));
+        if (order.target().equals(owner.node())) {
+            // In a cluster with one voter, the snapshot may have nowhere to go.
+            return;
+        }
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             LongTransfer reported = new LongTransfer(order.guest(), owner, order.target(), last, reports, clock);
             switch (sender.from(order.storageName()).send(order.guest(), last, order.target(), reported.andThen(_ -> giveWay(isOvertaken)))) {

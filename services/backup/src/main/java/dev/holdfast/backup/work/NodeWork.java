@@ -108,7 +108,12 @@ public final class NodeWork implements Work {
 
     private String newest(Assignment assignment) throws IOException {
         Snapshot ordered = assignment.order().replica();
-        return volumes.replicas(assignment.spec().storageName()).stream()
+        String volume = assignment.spec().storageName();
+        List<StoredSnapshot> candidates =
+                ordered.owner().equals(config.node()) && config.cluster().isAlone()
+                        ? volumes.snapshots(volume)
+                        : volumes.replicas(volume);
+        return candidates.stream()
                 .map(StoredSnapshot::snapshot)
                 .filter(held -> !ordered.isAtLeast(held))
                 .max(Snapshot.NEWEST_LAST)

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add a non-voting node to the cluster.",
             "It holds replicas, runs guests and is fenced like any other node. It stores no part of the log, does not count for the "
-                    + "quorum, and is no witness when another node is fenced. The voters are fixed when the cluster is created.",
+                    + "quorum, and is no witness when another node is fenced. Only a cluster with one voter can get more, by 'cluster grow'.",
         },
         footer = {
             "  ./holdfast node add d                        single-host cluster; then './holdfast node start d'",

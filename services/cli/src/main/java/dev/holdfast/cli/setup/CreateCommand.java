@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Create a cluster of this host and others, with access control.",
             "Prints a 'join' line for the other hosts, checks each of them, and starts all nodes under systemd.",
         },
-        footer = "  ./holdfast create clinic --dataset tank/holdfast")
+        footer = {"  ./holdfast create clinic --dataset tank/holdfast", "  ./holdfast create clinic --alone"})
 public final class CreateCommand extends SetupVerb implements TopCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the cluster: lowercase letters, digits and dashes.")
@@ -40,6 +40,9 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Voters: 3, 5 or 7. Default: ${DEFAULT-VALUE}")
     private int nodes;
 
+    @Option(names = "--alone", description = "Begin with this host alone. Nothing can fail over until 'invite' has added two more.")
+    private boolean alone;
+
     @Mixin
     private ClusterOptions options;
 
@@ -47,14 +50,17 @@ public final class CreateCommand extends SetupVerb implements TopCommand {
     public Integer call() {
         requireFolderOfUnit();
         if (!Set.of(3, 5, 7).contains(nodes)) {
-            throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More hosts can be invited later");
+            throw Failure.badInput("--nodes " + nodes + ": must be 3, 5 or 7. More hosts can be invited later. For one host, use --alone");
+        }
+        if (alone && nodes != 3) {
+            throw Failure.badInput("--nodes " + nodes + ": a cluster that begins alone grows to three voters. Leave one option out");
         }
         NodeHere.find().ifPresent(here -> {
             throw Failure.badInput("this host already has node %s of cluster %s. To add a host: ./holdfast invite"
                     .formatted(here.node(), here.cluster().name()));
         });
         Blueprint blueprint =
-                new Blueprint(name, Blueprint.of(nodes, options.profile).nodes(), options.profile, Optional.ofNullable(options.registryUrl),
+                new Blueprint(name, Blueprint.of(alone ? 1 : nodes, options.profile).nodes(), options.profile, Optional.ofNullable(options.registryUrl),
                         Optional.ofNullable(options.dataset), true);
         Lobby lobby = lobby();
         try (LocalMachine here = new LocalMachine(screen()::progress)) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Command;
         name = "invite",
         description = {
             "Print a 'join' line for one more host, and wait for it.",
-            "The host becomes a non-voting node. With 'join --replace NODE' it replaces a lost host.",
+            "The host becomes a non-voting node. With 'join --replace NODE' it replaces a lost host. "
+                    + "In a cluster with one voter, all three nodes become voters when the third has joined.",
         },
         footer = "  ./holdfast invite")
 public final class InviteCommand extends SetupVerb implements TopCommand {
@@ -43,13 +44,24 @@ public final class InviteCommand extends SetupVerb implements TopCommand {
     private void run(List<String> command, ClusterFolder folder, Lobby lobby) {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of("--data", folder.root().toString(), "--why", "holdfast join", "--timeout", timeout().toSeconds() + "s"));
-        StringWriter progress = new StringWriter();
+        // The growth takes a minute or more, so its steps are shown as they come.
+        boolean isLong = command.getLast().equals("grow");
+        StringWriter progress = new StringWriter() {
+            @Override
+            public void flush() {
+                if (isLong && !toString().startsWith("holdfast: ")) {
+                    toString().lines().forEach(lobby::say);
+                    getBuffer().setLength(0);
+                }
+            }
+        };
         int code = root().newCommandLine()
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(progress, true))
                 .execute(words.toArray(String[]::new));
         if (code != ExitCode.OK) {
-            throw Failure.failed(progress.toString().replaceAll("(?m)^holdfast: ", "").strip() + "\nFix this, then run 'invite' again.");
+            throw Failure.failed(progress.toString().replaceAll("(?m)^holdfast: ", "").strip() + "\nFix this, then run '"
+                    + (isLong ? "cluster grow" : "invite") + "' again.");
         }
         progress.toString().lines().forEach(lobby::say);
     }

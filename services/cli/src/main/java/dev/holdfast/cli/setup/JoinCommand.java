@@ -1,5 +1,8 @@
 package dev.holdfast.cli.setup;
 
+import java.util.Optional;
+import dev.holdfast.setup.join.ReturningHost;
+
 import dev.holdfast.cli.verb.TopCommand;
 import dev.holdfast.cli.verb.Verb;
 import dev.holdfast.operations.local.NodeHere;
@@ -55,6 +58,9 @@ public final class JoinCommand extends Verb implements TopCommand {
     @Option(names = "--no-guests", description = "Only vote: run no guests and hold no replicas. The host needs no pool and no QEMU.")
     private boolean noGuests;
 
+    @Option(names = "--keep-volumes", description = "For an old host after a takeover: keep its data, as branches where it is newer.")
+    private boolean keepVolumes;
+
     @Option(names = "--with-guests", description = "With --replace: take guests, also if the host before this one only voted.")
     private boolean withGuests;
 
@@ -70,6 +76,9 @@ public final class JoinCommand extends Verb implements TopCommand {
         requireFolderOfUnit();
         if (node != null && replace != null) {
             throw Failure.badInput("--node " + node + ": a replacement keeps the name " + replace + ". Leave --node out");
+        }
+        if (keepVolumes && (node != null || replace != null)) {
+            throw Failure.badInput("--keep-volumes: the host keeps the name of its node. Leave --node and --replace out");
         }
         GuestsWish wish = GuestsWish.of(noGuests, withGuests);
         if (wish != GuestsWish.UNSAID && NodeHere.find().isPresent()) {
@@ -87,12 +96,17 @@ public final class JoinCommand extends Verb implements TopCommand {
             if (NodeHere.find().isEmpty() && !noGuests) {
                 WatchdogOffer.ask(screen()::progress).ifPresent(here::useWatchdog);
             }
-            Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address).with(wish), here);
+            Optional<ReturningHost> returning = keepVolumes ? Optional.of(ReturningHost.stopped()) : Optional.empty();
+            returning.ifPresent(here::keepVolumesOf);
+            Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address, returning).with(wish), here);
             return done(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
         }
     }
 
-    private Greeting greeting(String own) {
+    private Greeting greeting(String own, Optional<ReturningHost> returning) {
+        if (returning.isPresent()) {
+            return returning.get().greeting(own);
+        }
         return NodeHere.find().map(Greeting::of).orElseGet(() -> replace == null
                 ? Greeting.ofNew(node, own)
                 : new Greeting(Greeting.Kind.REPLACEMENT, replace, own, "", false));

@@ -104,7 +104,10 @@ public abstract class Verb implements Callable<Integer> {
         ClusterConfig config = config();
         return switch (config.reach()) {
             case Net net -> accessTo(cluster());
-            case Addresses addresses -> ClusterAccess.to(config, clusterFolder(), caller().environment(), caller().node());
+            case Addresses addresses -> {
+                NodeHere.requireNotTakenOver(config);
+                yield ClusterAccess.to(config, clusterFolder(), caller().environment(), caller().node());
+            }
         };
     }
 

@@ -11,7 +11,8 @@ public sealed interface ClusterEvent extends Event
         permits ClusterEvent.SettingsApplied, ClusterEvent.SettingsRefused, ClusterEvent.ClusterFrozen,
                 ClusterEvent.ClusterThawed, ClusterEvent.DecisionsSuspended, ClusterEvent.DecisionsResumed,
                 ClusterEvent.ColdStartNoticed, ClusterEvent.ColdStartEnded, ClusterEvent.RecordRefused,
-                ClusterEvent.CommandAnswered, ClusterEvent.RulesRaised, ClusterEvent.IsoOrdered, AttentionEvent, PlanEvent {
+                ClusterEvent.CommandAnswered, ClusterEvent.RulesRaised, ClusterEvent.IsoOrdered, ClusterEvent.TakenOver,
+                AttentionEvent, PlanEvent {
 
     @Override
     default String entity() {
@@ -39,6 +40,14 @@ public sealed interface ClusterEvent extends Event
         @Override
         public String summary() {
             return "rules version " + version.number() + " is in force, raised by " + who;
+        }
+    }
+
+    /** This cluster goes on with the guests of another one, on a person's word that its other hosts are off. */
+    record TakenOver(String formerCluster, long epochs, String who) implements ClusterEvent {
+        @Override
+        public String summary() {
+            return who + " takes over from cluster " + formerCluster + ", and states that its other hosts are off";
         }
     }
 

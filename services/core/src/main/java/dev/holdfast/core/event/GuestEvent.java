@@ -94,6 +94,9 @@ public sealed interface GuestEvent extends Event
     record DataTakenOver(String guest, EarlierData data) implements GuestEvent {
         @Override
         public String summary() {
+            if (data.inherited() != null) {
+                return guest + " goes on with its data from the cluster before the takeover, on " + data.node();
+            }
             return guest + " takes over the data of the removed guest with the same name; the newest copy is on "
                     + data.newestOn().orElse(data.node());
         }

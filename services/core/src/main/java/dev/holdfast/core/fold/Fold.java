@@ -61,6 +61,7 @@ public final class Fold {
                 FenceFold.afterSettings(withGuestless(withoutRemoved(state, applied.settings()).withSettings(applied.settings())));
             case ClusterEvent.SettingsRefused refused -> state;
             case ClusterEvent.RulesRaised raised -> state.withRules(raised.version());
+            case ClusterEvent.TakenOver taken -> state.withEpoch(taken.epochs());
             case ClusterEvent.ClusterFrozen frozen ->
                 edited(state, state.guests().values(), guest -> guest.mirror() != null, MirrorFold::doubt)
                         .withFrozen(new Frozen(frozen.reason(), LogTimer.startingAfter(state.logOffset())));
@@ -180,12 +181,12 @@ public final class Fold {
 
     private static ClusterState suspectedGuests(ClusterState state, NodeState node) {
         return edited(state, state.guestsOn(node.name()), guest -> guest.outage() != null,
-                edit -> edit.outage = edit.outage.atSuspected(edit.outage.since().elapsed(state.nodes())));
+                edit -> edit.outage = edit.outage.atSuspected(edit.outage.since().elapsed(state)));
     }
 
     private static ClusterState fencedGuests(ClusterState state, NodeState node, String proof) {
         return edited(state, state.guestsOn(node.name()), guest -> guest.outage() != null,
-                edit -> edit.outage = edit.outage.atFenced(edit.outage.since().elapsed(state.nodes()), proof));
+                edit -> edit.outage = edit.outage.atFenced(edit.outage.since().elapsed(state), proof));
     }
 
     /** A guest that ran there and could not leave need not wait for that any more. */

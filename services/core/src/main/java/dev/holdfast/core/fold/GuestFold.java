@@ -1,5 +1,8 @@
 package dev.holdfast.core.fold;
 
+import dev.holdfast.core.message.Inheritance;
+import dev.holdfast.core.backup.BackupsEdit;
+
 import dev.holdfast.core.event.BackupEvent;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.event.MirrorEvent;
@@ -91,7 +94,7 @@ final class GuestFold {
     }
 
     private static ClusterState change(ClusterState state, GuestEdit edit, GuestEvent event) {
-        Duration out = edit.outage == null ? Duration.ZERO : edit.outage.since().elapsed(state.nodes());
+        Duration out = edit.outage == null ? Duration.ZERO : edit.outage.since().elapsed(state);
         switch (event) {
             case GuestEvent.GuestDeclared _, GuestEvent.GuestRemoved _, StorageEvent _, GuestEvent.DeleteVolume _ ->
                 throw new IllegalStateException("handled above: " + event.summary());
@@ -193,7 +196,7 @@ final class GuestFold {
                 Runner stopped = new Runner(e.node(), e.incarnation(), e.epoch());
                 if (edit.phase instanceof GuestPhase.Running running && running.runner().equals(stopped)) {
                     edit.attempts = edit.attempts.afterRunning(
-                            running.since().elapsed(state.nodes()), edit.spec.restart());
+                            running.since().elapsed(state), edit.spec.restart());
                     edit.phase = new GuestPhase.Stopping(running.runner(), e.failing());
                 }
                 if (edit.outage == null && edit.move != null && !state.guests().get(e.guest()).isPassiveOn(e.node())) {
@@ -248,6 +251,9 @@ final class GuestFold {
                 edit.liveCopies = new ArrayList<>(data.liveCopies());
                 edit.replicas = data.copies();
                 edit.promotedFrom = data.promotedFrom();
+                if (data.inherited() != null) {
+                    inherit(state, edit, data);
+                }
             }
             case GuestEvent.NeverStarted e -> {
                 edit.lastWriter = null;
@@ -267,6 +273,18 @@ final class GuestFold {
             }
         }
         return state;
+    }
+
+    private static void inherit(ClusterState state, GuestEdit edit, EarlierData data) {
+        Inheritance inherited = data.inherited();
+        LogTimer now = LogTimer.startingAfter(state.logOffset());
+        List<Replication.Branch> branches = inherited.branches().stream()
+                .map(branch -> new Replication.Branch(data.node(), branch.aside(), branch.bytes(), data.epoch(), null, now, null, null, null))
+                .toList();
+        edit.replication = new Replication(null, inherited.newest(), null, 0, 0, null, Map.of(), branches);
+        edit.snapshots = inherited.snapshots();
+        // One host has all that is left, so the next backup is due at once.
+        edit.backups = BackupsEdit.changed(edit.backups, state.clock().now(), backups -> backups.made = null);
     }
 
     /** The disk of that node is gone. Who wrote last stays known: what a promotion loses is judged by it. */
@@ -349,7 +367,7 @@ final class GuestFold {
         Runner runner = event.runner();
         forget(edit, event);
         Duration ranFor = edit.phase instanceof GuestPhase.Running running && running.runner().equals(runner)
-                ? running.since().elapsed(state.nodes())
+                ? running.since().elapsed(state)
                 : Duration.ZERO;
         edit.attempts = switch (event.ending()) {
             case ASKED, LOST -> edit.attempts;

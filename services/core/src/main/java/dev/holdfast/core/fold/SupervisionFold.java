@@ -92,7 +92,7 @@ final class SupervisionFold {
     /** Retries begin with the shortest wait again after a run that outlasted the policy's window. */
     private static Supervision afterRunning(ClusterState state, GuestEdit edit, Supervision before) {
         boolean ranWell = edit.phase instanceof GuestPhase.Running running
-                && running.since().hasPassed(edit.spec.restart().window(), state.nodes());
+                && running.since().hasPassed(edit.spec.restart().window(), state);
         return ranWell ? before.withRetry(0, null) : before;
     }
 }

@@ -70,11 +70,13 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
         PromiseFindings.onePath(state).filter(_ -> PromiseFindings.needTwoPaths(state)).ifPresent(findings::add);
         findings.sort(Comparator.comparing((Finding finding) -> finding.area() != Area.PLAN)
                 .thenComparing(finding -> !finding.fails()).thenComparing(Finding::area));
+        int nodes = state.settings().nodes().size();
         long answering = state.guests().values().stream().filter(GuestFindings::answers).count();
         long changing = state.guests().values().stream().filter(guest -> PlannedChange.isUnderWay(guest, facts)).count();
-        return new ClusterHealth(true, findings, state.settings().nodes().size() + " nodes are live, " + answering
+        return new ClusterHealth(true, findings, (nodes == 1 ? "1 node is live, " : nodes + " nodes are live, ") + answering
                 + (answering == 1 ? " guest answers" : " guests answer")
-                + (changing == 0 ? "" : ", " + changing + (changing == 1 ? " is" : " are") + " being started or moved"));
+                + (changing == 0 ? "" : ", " + changing + (changing == 1 ? " is" : " are") + " being started or moved")
+                + (state.isAlone() ? ". Nothing can fail over, because the cluster has one voter" : ""));
     }
 
     /** Whether something that was read so long after the newest heartbeat may be called live; null if that is not known. */
@@ -113,7 +115,7 @@ public record ClusterHealth(boolean isCurrent, List<Finding> findings, String su
     private static void log(HealthFacts facts, Duration lease, List<Finding> findings) {
         if (facts.age().compareTo(STANDS_STILL) >= 0) {
             findings.add(Finding.failure(Area.LOG, Finding.CLUSTER,
-                    "No heartbeat for " + rounded(facts.age()) + (facts.state().settings().disarmed() ? ""
+                    "No heartbeat for " + rounded(facts.age()) + (facts.state().settings().hasEndlessLease() ? ""
                             : PromiseFindings.coverAll(facts.state()) ? ": nothing restarts or fails over meanwhile"
                             : ": guests are killed if none arrives within a lease (" + DurationText.of(lease) + ")"),
                     "check again: a broker may be taking over"));

@@ -193,7 +193,7 @@ public final class GuestFindings {
                             + "; a failover would lose everything since its last copy",
                     "'replicate resume " + guest.name() + "'"));
         }
-        if (lacksMirror(guest) && !replication.isPaused()) {
+        if (lacksMirror(guest) && !replication.isPaused() && !facts.state().isAlone()) {
             findings.add(Finding.warning(Area.COPIES, guest.name(),
                     "Guest " + guest.name() + " writes to one node alone (" + mirror(guest) + ")",
                     "it is mirrored again by itself once another node can take its writes"));

@@ -19,7 +19,7 @@ public final class PlanProgress {
                 .filter(node ->
                         node.mayRunWhatItNames() || !state.guestsOn(node.name()).isEmpty())
                 .filter(node -> node.settingsVersion() != state.settings().version()
-                        || node.isDisarmed() != state.settings().disarmed())
+                        || node.isDisarmed() != state.settings().hasEndlessLease())
                 .map(NodeState::name)
                 .toList();
     }

@@ -32,7 +32,7 @@ public final class PromiseFindings {
     private PromiseFindings() {}
 
     static List<Finding> of(ClusterState state) {
-        if (!areExchanged(state)) {
+        if (!areExchanged(state) || state.isAlone()) {
             return List.of();
         }
         List<NodeState> settled = state.settings().nodes().stream()
@@ -131,7 +131,7 @@ public final class PromiseFindings {
      * profile needs two.
      */
     public static Optional<Finding> onePath(ClusterState state) {
-        if (state.settings() == null) {
+        if (state.settings() == null || state.isAlone()) {
             return Optional.empty();
         }
         Set<String> pairs = new TreeSet<>();

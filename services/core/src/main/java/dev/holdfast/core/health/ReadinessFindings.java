@@ -15,7 +15,7 @@ final class ReadinessFindings {
     private ReadinessFindings() {}
 
     static List<Finding> of(ClusterState state) {
-        return NodeChecks.areOn(state)
+        return NodeChecks.areOn(state) && !state.isAlone()
                 ? FailoverForecast.of(state).stream()
                         .map(ReadinessFindings::finding)
                         .toList()

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param version 1 at init, one more with each change
  * @param heartbeatTopicId Kafka's id of the heartbeat topic: a topic made anew is another log
- * @param voters names of the nodes whose beats count as testimony: 3, 5 or 7, fixed at init
+ * @param voters names of the nodes whose beats count as testimony: 1, 3, 5 or 7. Only a single voter can change, by growing to three
  * @param nonVoters nodes that were added since, in the order of their ids
  * @param coldStartWait log time to wait for the last writer of a guest after the whole cluster was down
  * @param suspectRounds beats that each of K witnesses must have sent on a moving log before a node is suspect
@@ -59,9 +59,9 @@ public record ClusterSettings(
 
     public ClusterSettings {
         voters = List.copyOf(voters);
-        if (voters.size() % 2 == 0 || voters.size() < 3 || voters.size() > 7) {
+        if (voters.size() % 2 == 0 || voters.size() > 7) {
             throw new IllegalArgumentException(
-                    "voters is " + voters + "; it must name 3, 5 or 7 nodes, so that a majority is unambiguous");
+                    "voters is " + voters + "; it must name 1, 3, 5 or 7 nodes, so that a majority is unambiguous");
         }
         if (Set.copyOf(voters).size() != voters.size()) {
             throw new IllegalArgumentException("voters is " + voters + "; it must name each node once");
@@ -235,15 +235,35 @@ public record ClusterSettings(
                 addresses, fencing, gap, next, guestless);
     }
 
-    /** What the nodes' heartbeats name (rule D1). */
+    /** The next version, in which all nodes vote (rule G1). The cluster stays disarmed until their brokers hold the log. */
+    public ClusterSettings grown(String by, String reason) {
+        // A node that has missed a version still learns where the voters are.
+        Map<String, String> known = new TreeMap<>(addresses);
+        nonVoters.stream().filter(node -> node.address() != null).forEach(node -> known.put(node.name(), node.address()));
+        return new ClusterSettings(
+                version + 1, clusterId, heartbeatTopicId, nodes(), List.of(), timing, coldStartWait, suspectRounds, nodeKeys, by, reason,
+                known, fencing, gap, true, guestless);
+    }
+
+    /** Whether there is only one voter, so that nothing can fail over. */
+    public boolean isAlone() {
+        return voters.size() == 1;
+    }
+
+    /** Whether guests outlive any silence of the log (rules D1 and A1). */
+    public boolean hasEndlessLease() {
+        return disarmed || isAlone();
+    }
+
+    /** What the nodes' heartbeats name. */
     public Timing timingOfNodes() {
-        return disarmed ? timing.withLease(Disarming.LEASE) : timing;
+        return hasEndlessLease() ? timing.withLease(Disarming.LEASE) : timing;
     }
 
     @Override
     public String summary() {
-        return "settings v" + version + " by " + who + ": profile " + timing.profile() + ", fenced after "
-                + DurationText.of(timing.silenceUntilFenced()) + ", voters " + String.join(", ", voters)
+        return "settings v" + version + " by " + who + ": profile " + timing.profile()
+                + (isAlone() ? "" : ", fenced after " + DurationText.of(timing.silenceUntilFenced())) + ", voters " + String.join(", ", voters)
                 + (guestless.isEmpty() ? "" : ", no guests on " + String.join(", ", GuestlessVoter.names(guestless)))
                 + (nonVoters.isEmpty() ? "" : ", other nodes "
                         + nonVoters.stream().map(NonVoter::name).collect(Collectors.joining(", ")))

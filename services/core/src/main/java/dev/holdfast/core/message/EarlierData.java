@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param liveCopies nodes that hold a live volume of it
  * @param copies per node the newest complete snapshot it reported
  * @param promotedFrom id of the snapshot that was promoted last; null if none ever was
+ * @param inherited what else the cluster before a takeover knew of it; null for a removed guest
  */
 public record EarlierData(
         String node,
@@ -29,11 +30,19 @@ public record EarlierData(
         Duration lastSentAt,
         List<String> liveCopies,
         Map<String, Snapshot> copies,
-        String promotedFrom) {
+        String promotedFrom,
+        Inheritance inherited) {
 
     public EarlierData {
         liveCopies = List.copyOf(liveCopies);
         copies = Collections.unmodifiableMap(new TreeMap<>(copies));
+    }
+
+    /** Of a removed guest. */
+    public EarlierData(
+            String node, Incarnation incarnation, long epoch, Duration lastSentAt, List<String> liveCopies, Map<String, Snapshot> copies,
+            String promotedFrom) {
+        this(node, incarnation, epoch, lastSentAt, liveCopies, copies, promotedFrom, null);
     }
 
     /** The node that holds the newest of it; empty if all that counted was lost. */
@@ -49,6 +58,6 @@ public record EarlierData(
     public EarlierData withoutLiveCopyOn(String lost) {
         return new EarlierData(
                 node, incarnation, epoch, lastSentAt, liveCopies.stream().filter(each -> !each.equals(lost)).toList(),
-                copies, promotedFrom);
+                copies, promotedFrom, inherited);
     }
 }

@@ -372,6 +372,13 @@ public record OperatorCommand(String id, String who, String why, Instant at, Req
     /** Stop all guests in order, and make last copies. */
     public record StopCluster(boolean powerOff) implements PlanRequest {}
 
+    /**
+     * Makes a new cluster the successor of one whose other hosts are lost.
+     *
+     * @param epochs the new cluster issues only greater ones, so that its orders outrank the old floors on the disks
+     */
+    public record TakeOver(String formerCluster, long epochs) implements PlanRequest {}
+
     /** End a stop of the cluster. */
     public record StartCluster() implements PlanRequest {}
 

@@ -27,6 +27,11 @@ public final class Majority {
         return voters >= 3;
     }
 
+    /** How many voters must agree on log time, and on a suspicion. A single voter has nobody to ask (rule A2). */
+    public static int witnesses(int voters) {
+        return voters == 1 ? 1 : WITNESSES;
+    }
+
     /**
      * The K-th largest of what the witnesses have each proven: a single wrong clock can neither shorten nor
      * stretch it beyond what an honest one says.
@@ -34,8 +39,13 @@ public final class Majority {
      * @return zero if fewer than K have testified
      */
     public static Duration provenByWitnesses(Collection<Duration> proven) {
+        return provenBy(WITNESSES, proven);
+    }
+
+    /** The same for that many witnesses. */
+    public static Duration provenBy(int witnesses, Collection<Duration> proven) {
         Duration[] sorted = proven.toArray(new Duration[0]);
         Arrays.sort(sorted);
-        return sorted.length < WITNESSES ? Duration.ZERO : sorted[sorted.length - WITNESSES];
+        return sorted.length < witnesses ? Duration.ZERO : sorted[sorted.length - witnesses];
     }
 }

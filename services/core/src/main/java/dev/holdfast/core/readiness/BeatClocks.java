@@ -66,8 +66,8 @@ public record BeatClocks(Function<String, Optional<Heartbeat>> newest) {
     }
 
     /** Log time up to the newest heartbeats. */
-    public Duration elapsed(LogTimer timer) {
-        return Majority.provenByWitnesses(timer.quotes().entrySet().stream()
+    public Duration elapsed(LogTimer timer, ClusterState state) {
+        return Majority.provenBy(state.witnesses(), timer.quotes().entrySet().stream()
                 .flatMap(quote -> newest.apply(quote.getKey())
                         .filter(beat -> beat.incarnation().equals(quote.getValue().incarnation()))
                         .map(beat -> beat.sentAt().minus(quote.getValue().first()))
@@ -80,7 +80,7 @@ public record BeatClocks(Function<String, Optional<Heartbeat>> newest) {
         Map<String, Duration> away = new HashMap<>();
         state.guests().values().stream()
                 .filter(guest -> guest.outage() != null)
-                .forEach(guest -> away.put(guest.name(), elapsed(guest.outage().since())));
+                .forEach(guest -> away.put(guest.name(), elapsed(guest.outage().since(), state)));
         return away;
     }
 
@@ -93,7 +93,7 @@ public record BeatClocks(Function<String, Optional<Heartbeat>> newest) {
                 state.settings().nodes().stream()
                         .filter(node -> !node.equals(running.runner().node()) && guest.isTarget(node))
                         .forEach(node -> perNode.put(node, age(guest.replicas().get(node), running.runner())
-                                .orElseGet(() -> elapsed(running.since()))));
+                                .orElseGet(() -> elapsed(running.since(), state))));
                 behind.put(guest.name(), perNode);
             }
         }

@@ -38,6 +38,9 @@ public record Protection(boolean isReady, String says) {
                 .filter(other -> !other.equals(node) && guest.allows(other))
                 .toList();
         int votes = state.liveVoters() - (state.isVoter(node) ? 1 : 0);
+        if (state.isAlone()) {
+            return new Protection(false, "nothing can fail over, because the cluster has one voter");
+        }
         if (others.isEmpty()) {
             return new Protection(false, "it is allowed on " + node + " only");
         }

@@ -36,8 +36,9 @@ public record LogClock(Duration now, Map<String, Sent> beats) {
      * The clock after one more look.
      *
      * @param newest newest beats of the log, of voters alone, in their order
+     * @param voters how many the cluster has
      */
-    public LogClock after(Collection<Heartbeat> newest) {
+    public LogClock after(Collection<Heartbeat> newest, int voters) {
         Map<String, Sent> latest = new TreeMap<>();
         newest.forEach(beat -> latest.put(beat.node(), new Sent(beat.incarnation(), beat.sentAt())));
         List<Duration> passed = new ArrayList<>();
@@ -47,7 +48,7 @@ public record LogClock(Duration now, Map<String, Sent> beats) {
                 passed.add(sent.at().minus(before.at()));
             }
         });
-        Duration proven = Majority.provenByWitnesses(passed);
+        Duration proven = Majority.provenBy(Majority.witnesses(voters), passed);
         return new LogClock(proven.isNegative() ? now : now.plus(proven), latest);
     }
 

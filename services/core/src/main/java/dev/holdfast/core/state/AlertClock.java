@@ -25,7 +25,7 @@ public record AlertClock(Duration now, Map<String, LogTimer.Quote> marks) {
 
     /** The clock by the newest heartbeats in that state. */
     AlertClock advanced(ClusterState state) {
-        Duration passed = new LogTimer(-1, marks).elapsed(state.nodes());
+        Duration passed = new LogTimer(-1, marks).elapsed(state);
         Duration step = passed.compareTo(STEP) >= 0 ? passed : Duration.ZERO;
         Duration slack = state.settings().timing().beat().plus(STEP);
         Map<String, LogTimer.Quote> next = new HashMap<>();

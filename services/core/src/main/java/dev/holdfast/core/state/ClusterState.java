@@ -1,5 +1,7 @@
 package dev.holdfast.core.state;
 
+import dev.holdfast.core.node.Majority;
+
 import dev.holdfast.core.alert.Attention;
 import dev.holdfast.core.message.ClusterSettings;
 import dev.holdfast.core.message.RulesVersion;
@@ -67,6 +69,16 @@ public record ClusterState(
 
     public boolean isVoter(String node) {
         return settings != null && settings.voters().contains(node);
+    }
+
+    /** Whether there is only one voter. */
+    public boolean isAlone() {
+        return settings != null && settings.isAlone();
+    }
+
+    /** How many voters must agree on log time. */
+    public int witnesses() {
+        return settings == null ? Majority.WITNESSES : Majority.witnesses(settings.voters().size());
     }
 
     /** Whether it is a voter without guests. */

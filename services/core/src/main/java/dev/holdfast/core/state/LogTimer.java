@@ -41,19 +41,19 @@ public record LogTimer(long since, Map<String, Quote> quotes) {
         return quote == null ? this : new LogTimer(since, Sorted.without(quotes, voter));
     }
 
-    /** Log time that has passed, by the newest beats of these nodes. */
-    public Duration elapsed(Map<String, NodeState> nodes) {
+    /** Log time that has passed, by the newest beats in that state. */
+    public Duration elapsed(ClusterState state) {
         List<Duration> proven = new ArrayList<>(quotes.size());
         for (Map.Entry<String, Quote> entry : quotes.entrySet()) {
-            NodeState voter = nodes.get(entry.getKey());
+            NodeState voter = state.nodes().get(entry.getKey());
             if (voter.isCurrent(entry.getValue().incarnation())) {
                 proven.add(voter.sentAt().minus(entry.getValue().first()));
             }
         }
-        return Majority.provenByWitnesses(proven);
+        return Majority.provenBy(state.witnesses(), proven);
     }
 
-    public boolean hasPassed(Duration wait, Map<String, NodeState> nodes) {
-        return wait.isZero() || elapsed(nodes).compareTo(wait) >= 0;
+    public boolean hasPassed(Duration wait, ClusterState state) {
+        return wait.isZero() || elapsed(state).compareTo(wait) >= 0;
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Names of branches that a node keeps without an order, because it found that they would be lost. */
 public final class FoundBranch {
 
-    private static final Pattern OF_RESTORE = Pattern.compile("before-(restore|rollback)(-\\d+)?");
+    private static final Pattern OF_RESTORE = Pattern.compile("before-(restore|rollback|takeover)(-\\d+)?");
     private static final Pattern DISPLACED = Pattern.compile("\\d{1,18}-(replaced|changed)(-\\d+)?");
     private static final Pattern NAME = Pattern.compile("(?<epoch>\\d{1,18})-newer(-\\d+)?|older-disk(-\\d+)?|"
             + OF_RESTORE + "|" + DISPLACED);
@@ -31,6 +31,11 @@ public final class FoundBranch {
     /** Of a volume on a disk that went back. */
     public static String ofOlderDisk() {
         return "older-disk";
+    }
+
+    /** Of data from the cluster before a takeover, with which the guest did not go on. */
+    public static String ofTakeover() {
+        return "before-takeover";
     }
 
     /** Of what restored data has replaced. */

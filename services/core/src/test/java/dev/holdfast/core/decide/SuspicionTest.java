@@ -92,7 +92,7 @@ class SuspicionTest {
         cluster.beatsFor(Duration.ofSeconds(5), "a");
 
         // Then four seconds have passed
-        assertThat(timer.elapsed(cluster.state().nodes())).isEqualTo(Duration.ofSeconds(4));
+        assertThat(timer.elapsed(cluster.state())).isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test
@@ -104,7 +104,7 @@ class SuspicionTest {
         cluster.reboot("b");
         cluster.beatsFor(Duration.ofSeconds(5), "a", "b");
 
-        assertThat(timer.elapsed(cluster.state().nodes())).isZero();
+        assertThat(timer.elapsed(cluster.state())).isZero();
     }
 
     private static LogTimer heard(Cluster cluster, LogTimer timer, String node) {

@@ -16,34 +16,34 @@ class LogClockTest {
 
     @Test
     void oneClockAloneLetsNoTimePass() {
-        LogClock begun = LogClock.BEGIN.after(List.of(beat("a", FIRST, 10), beat("b", FIRST, 500), beat("c", FIRST, 7)));
+        LogClock begun = LogClock.BEGIN.after(List.of(beat("a", FIRST, 10), beat("b", FIRST, 500), beat("c", FIRST, 7)), 3);
 
         assertThat(begun.now()).isZero();
-        assertThat(begun.after(List.of(beat("a", FIRST, 70), beat("b", FIRST, 70_000_000), beat("c", FIRST, 67))).now())
+        assertThat(begun.after(List.of(beat("a", FIRST, 70), beat("b", FIRST, 70_000_000), beat("c", FIRST, 67)), 3).now())
                 .isEqualTo(Duration.ofSeconds(60));
-        assertThat(begun.after(List.of(beat("b", FIRST, 70_000_000))).now()).isZero();
+        assertThat(begun.after(List.of(beat("b", FIRST, 70_000_000)), 3).now()).isZero();
     }
 
     @Test
     void aNodeThatBeganAnewSaysNothingOfTheTimeBefore() {
-        LogClock begun = LogClock.BEGIN.after(List.of(beat("a", FIRST, 900), beat("b", FIRST, 900), beat("c", FIRST, 900)));
+        LogClock begun = LogClock.BEGIN.after(List.of(beat("a", FIRST, 900), beat("b", FIRST, 900), beat("c", FIRST, 900)), 3);
 
-        LogClock anew = begun.after(List.of(beat("a", FIRST, 960), beat("b", SECOND, 5), beat("c", SECOND, 5)));
+        LogClock anew = begun.after(List.of(beat("a", FIRST, 960), beat("b", SECOND, 5), beat("c", SECOND, 5)), 3);
         assertThat(anew.now()).isZero();
-        assertThat(anew.after(List.of(beat("b", SECOND, 65), beat("c", SECOND, 65))).now()).isEqualTo(Duration.ofSeconds(60));
+        assertThat(anew.after(List.of(beat("b", SECOND, 65), beat("c", SECOND, 65)), 3).now()).isEqualTo(Duration.ofSeconds(60));
     }
 
     @Test
     void aLogThatStandsStillLetsNoTimePass() {
         List<Heartbeat> last = List.of(beat("a", FIRST, 10), beat("b", FIRST, 10));
 
-        assertThat(LogClock.BEGIN.after(last).after(last).after(last).now()).isZero();
+        assertThat(LogClock.BEGIN.after(last, 3).after(last, 3).after(last, 3).now()).isZero();
     }
 
     @Test
     void whoeverCountsGoesOnWhereTheOneBeforeWas() {
-        LogClock clock = LogClock.BEGIN.after(List.of(beat("a", FIRST, 1), beat("b", FIRST, 2)))
-                .after(List.of(beat("a", FIRST, 11), beat("b", SECOND, 12), beat("c", FIRST, 3)));
+        LogClock clock = LogClock.BEGIN.after(List.of(beat("a", FIRST, 1), beat("b", FIRST, 2)), 3)
+                .after(List.of(beat("a", FIRST, 11), beat("b", SECOND, 12), beat("c", FIRST, 3)), 3);
 
         assertThat(LogClock.parse(clock.text())).isEqualTo(clock);
         assertThat(LogClock.parse(LogClock.BEGIN.text())).isEqualTo(LogClock.BEGIN);

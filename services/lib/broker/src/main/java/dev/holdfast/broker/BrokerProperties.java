@@ -38,6 +38,14 @@ public final class BrokerProperties {
      */
     private static final int FETCH_STEP_MS = 100;
 
+    /**
+     * Every topic is made with one of these. Its {@code min.insync.replicas} can stay as it is: Kafka never asks for more copies in sync
+     * than a partition has ({@code Partition.effectiveMinIsr}).
+     */
+    private static final List<String> REPLICATION_FACTORS = List.of(
+            "default.replication.factor", "offsets.topic.replication.factor", "transaction.state.log.replication.factor",
+            "share.coordinator.state.topic.replication.factor");
+
     private BrokerProperties() {
     }
 
@@ -59,6 +67,9 @@ public final class BrokerProperties {
             Optional.ofNullable(environment.get(FORWARDED_ADDRESS))
                     .filter(address -> !address.isBlank())
                     .ifPresent(address -> addForwardedListener(properties, config.address(), address.strip()));
+        }
+        if (config.cluster().isAlone()) {
+            REPLICATION_FACTORS.forEach(setting -> properties.setProperty(setting, "1"));
         }
         properties.setProperty("controller.quorum.bootstrap.servers", controllers(config.cluster()));
         int place = Math.max(0, slowFirst(config.cluster()).indexOf(config.node()));

@@ -65,7 +65,7 @@ public final class ClusterTopics {
     /** The topics as they are made. */
     static List<NewTopic> wanted() {
         return TopicCatalogue.ALL.stream()
-                .map(topic -> new NewTopic(topic.name(), Topic.PARTITIONS, Topic.REPLICAS).configs(topic.settings()))
+                .map(topic -> new NewTopic(topic.name(), Topic.PARTITIONS, Topic.BROKERS_REPLICAS).configs(topic.settings()))
                 .collect(Collectors.toList());
     }
 

@@ -66,7 +66,7 @@ public final class GatewayTopics {
     }
 
     private static NewTopic topic(String name, int keptBytes, int segmentBytes, int batchBytes) {
-        return new NewTopic(name, Topic.PARTITIONS, Topic.REPLICAS)
+        return new NewTopic(name, Topic.PARTITIONS, Topic.BROKERS_REPLICAS)
                 .configs(Map.of(
                         TopicConfig.CLEANUP_POLICY_CONFIG,
                         TopicConfig.CLEANUP_POLICY_DELETE,

@@ -1,5 +1,8 @@
 package dev.holdfast.node.broker;
 
+import dev.holdfast.host.file.AtomicFile;
+import java.util.List;
+
 import dev.holdfast.broker.BrokerProperties;
 import dev.holdfast.broker.BrokerStorage;
 import dev.holdfast.cluster.config.NodeConfig;
@@ -45,7 +48,12 @@ public final class QuorumJoin extends ThreadService {
 
     /** Has the node join when it runs for the first time. */
     public static void order(NodeFolder folder) throws IOException {
-        Files.writeString(mark(folder), "");
+        AtomicFile.replace(mark(folder), "");
+    }
+
+    /** Whether the node's controller has yet to join. */
+    public static boolean isOrdered(NodeFolder folder) {
+        return Files.exists(mark(folder));
     }
 
     private static Path mark(NodeFolder folder) {
@@ -70,7 +78,12 @@ public final class QuorumJoin extends ThreadService {
 
     private boolean isDone(Admin admin, Uuid own) throws InterruptedException {
         try {
-            Optional<Uuid> voter = admin.describeMetadataQuorum().quorumInfo().get().voters().stream()
+            List<QuorumInfo.ReplicaState> voters = admin.describeMetadataQuorum().quorumInfo().get().voters();
+            // A quorum of two needs both. So the second controller joins only when the third is about to.
+            if (voters.size() == 1 && admin.describeCluster().nodes().get().size() < config.cluster().voters().size()) {
+                return false;
+            }
+            Optional<Uuid> voter = voters.stream()
                     .filter(each -> each.replicaId() == config.id())
                     .map(QuorumInfo.ReplicaState::replicaDirectoryId)
                     .findFirst();

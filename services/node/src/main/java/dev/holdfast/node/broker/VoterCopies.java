@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has every voter keep a copy of every partition, and a record acknowledged once a majority of them has it: then any majority
- * of the machines goes on. Topics are made with three copies, of which two are wanted, and five or seven voters outgrow that.
+ * of the machines goes on. Topics are made with three copies, of which two are wanted, and five or seven voters outgrow that. A cluster
+ * that has grown from one voter begins with one copy.
  * Kafka makes some of them by itself, so all are seen to here, also those of a cluster that was made by an earlier release.
  */
 final class VoterCopies {
@@ -46,14 +47,14 @@ final class VoterCopies {
      * @return whether nothing was missing
      */
     boolean complete(Admin admin, Collection<TopicDescription> topics) throws ExecutionException, InterruptedException {
-        if (voters.size() <= dev.holdfast.schemas.Topic.REPLICAS) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> copies = missing(topics);
+        if (copies.isEmpty() && voters.size() <= dev.holdfast.schemas.Topic.REPLICAS) {
             return true;
         }
         Set<Integer> alive = admin.describeCluster().nodes().get().stream().map(Node::id).collect(Collectors.toSet());
         if (!alive.containsAll(voters)) {
             return true;
         }
-        Map<TopicPartition, Optional<NewPartitionReassignment>> copies = missing(topics);
         if (!copies.isEmpty()) {
             admin.alterPartitionReassignments(copies).all().get();
             LOG.info("{} partitions get a copy on each of the {} voters", copies.size(), voters.size());

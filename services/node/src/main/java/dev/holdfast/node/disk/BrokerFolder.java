@@ -29,6 +29,13 @@ final class BrokerFolder {
                 : NONE;
     }
 
+    /** A node that has just got its vote has no log yet. */
+    void formatForNewVoter() throws IOException {
+        if (config.isVoter() && QuorumJoin.isOrdered(folder) && !BrokerStorage.isFormatted(folder.kafka())) {
+            makeAnew(NONE);
+        }
+    }
+
     /** @param givenUp id of the directory that was there before */
     void makeAnew(String givenUp) throws IOException {
         if (!givenUp.equals(NONE) && directoryId().equals(givenUp)) {

@@ -48,8 +48,9 @@ public final class DiskProof {
 
     /** Returns once the broker may serve with what is on the disk, which may have been made anew for it. */
     public void await() throws IOException, InterruptedException {
+        new BrokerFolder(config, folder).formatForNewVoter();
         try (PeerBeats others = new PeerBeats(config)) {
-            while (config.isVoter() && !JoinAnew.isPending(folder.machine()) && !isSettled(others)) {
+            while (config.isVoter() && !config.cluster().isAlone() && !JoinAnew.isPending(folder.machine()) && !isSettled(others)) {
                 Thread.sleep(AGAIN);
             }
         }

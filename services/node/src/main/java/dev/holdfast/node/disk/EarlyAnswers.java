@@ -1,5 +1,8 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.takeover.NoticeAnswer;
+import dev.holdfast.cluster.takeover.TakeoverNotice;
+
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.wire.GuardAnswer;
@@ -37,6 +40,7 @@ final class EarlyAnswers implements AutoCloseable {
     private final BeatsFile beats;
     private final Supplier<Optional<GuardAnswer>> guard;
     private final ServerSocket listening;
+    private volatile Notices notices = _ -> Optional.empty();
     private volatile String reason = "its broker is waiting for the brokers of other nodes";
 
     private EarlyAnswers(String node, BeatsFile beats, Supplier<Optional<GuardAnswer>> guard, ServerSocket listening) {
@@ -48,8 +52,19 @@ final class EarlyAnswers implements AutoCloseable {
 
     /** @throws IOException if the port is in use */
     static EarlyAnswers open(NodeConfig config, NodeFolder folder, int port) throws IOException {
-        return open(config.node(), new BeatsFile(folder.machine()), new GuardQuestions(config, folder)::answer,
+        EarlyAnswers answers = open(config.node(), new BeatsFile(folder.machine()), new GuardQuestions(config, folder)::answer,
                 new InetSocketAddress(config.address(), port));
+        answers.serveNotices(clusterId -> TakeoverNotice.stored(folder, clusterId).map(notice -> new NoticeAnswer(notice, false)));
+        return answers;
+    }
+
+    /** Finds the notice of a takeover by the id of the old cluster. */
+    interface Notices {
+        Optional<NoticeAnswer> about(String clusterId) throws IOException;
+    }
+
+    void serveNotices(Notices known) {
+        notices = known;
     }
 
     static EarlyAnswers open(String node, BeatsFile beats, Supplier<Optional<GuardAnswer>> guard, InetSocketAddress address)
@@ -93,7 +108,10 @@ final class EarlyAnswers implements AutoCloseable {
     private void answer(Socket asking) throws IOException {
         String path = path(request(asking.getInputStream()));
         Optional<GuardAnswer> guests = path.equals(GuardAnswer.PATH) ? guard.get() : Optional.empty();
+        Optional<NoticeAnswer> notice =
+                path.startsWith(NoticeAnswer.PATH) ? notices.about(path.substring(NoticeAnswer.PATH.length())) : Optional.empty();
         switch (path) {
+            case String _ when notice.isPresent() -> write(asking, "200 OK", notice.get().text());
             case String _ when guests.isPresent() -> write(asking, "200 OK", guests.get().text());
             case PeerBeats.PATH -> write(asking, "200 OK", beats.read().text());
             case "/live" -> write(asking, "200 OK", node + " is live\n");

@@ -1,5 +1,7 @@
 package dev.holdfast.node.endpoint;
 
+import dev.holdfast.cluster.config.NodeConfig;
+
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.node.NodeMain;
 import dev.holdfast.node.process.GuardLook;
@@ -15,8 +17,11 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 final class RestartDueEndpoint {
     private final NodeFolder folder;
 
-    RestartDueEndpoint(NodeFolder folder) {
+    private final NodeConfig config;
+
+    RestartDueEndpoint(NodeFolder folder, NodeConfig config) {
         this.folder = folder;
+        this.config = config;
     }
 
     @Get(produces = MediaType.TEXT_PLAIN)
@@ -31,7 +36,7 @@ final class RestartDueEndpoint {
             return isSupervisorOld() ? "guard\n" : "none\n";
         }
         boolean hasAllServices = System.getProperty(NodeMain.PROCESS) == null;
-        return hasAllServices && GuardLook.of(folder.run()).bearsReload() ? "reload\n" : "restart\n";
+        return hasAllServices && GuardLook.of(folder.run()).bearsReload(config.cluster()) ? "reload\n" : "restart\n";
     }
 
     private static boolean isProcessOld() {

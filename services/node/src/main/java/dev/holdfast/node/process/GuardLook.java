@@ -1,5 +1,6 @@
 package dev.holdfast.node.process;
 
+import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
@@ -36,7 +37,7 @@ public record GuardLook(boolean outlivesServices, boolean covered, int guests, I
     }
 
     /** Whether the node's process can be replaced without the end of a guest. */
-    public boolean bearsReload() {
-        return outlivesServices && (covered || guests == 0);
+    public boolean bearsReload(ClusterConfig cluster) {
+        return outlivesServices && (covered || guests == 0 || cluster.isAlone());
     }
 }

@@ -60,7 +60,7 @@ final class Retention {
         // The ends before the beats: a record is then taken for younger than it is, never for older.
         Map<String, Long> ends = offsets(OffsetSpec.latest());
         LogClock clock = book.clock()
-                .after(newest.get().stream().filter(beat -> voters.contains(beat.node())).toList());
+                .after(newest.get().stream().filter(beat -> voters.contains(beat.node())).toList(), voters.size());
         book.file(clock, ends.get(TopicCatalogue.NODE_HEARTBEATS.name()));
         Map<String, Kept> next = new TreeMap<>();
         known.forEach((topic, kept) -> next.put(topic, kept.after(clock.now(), ends.get(topic))));

@@ -1,5 +1,8 @@
 package dev.holdfast.node.service;
 
+import java.util.function.UnaryOperator;
+import dev.holdfast.node.broker.QuorumJoin;
+
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.AppliedAddresses;
 import dev.holdfast.cluster.config.ClusterConfig;
@@ -40,12 +43,13 @@ final class KnownNodes {
     /** The configuration with these settings. Older ones change nothing; files that cannot be written are tried at the next call. */
     NodeConfig follow(ClusterSettings settings) {
         boolean isNews = settings.version() > version;
-        if (!(isNews || failed && settings.version() == version) || !settings.nodes().contains(config.node())) {
+        if (!(isNews || failed && settings.version() == version) || !settings.nodes().contains(config.node())
+                || settings.isAlone() && !config.cluster().isAlone()) {
             return config;
         }
         version = settings.version();
         try {
-            if (failed || !settings.addresses().isEmpty() || !settings.nonVoters().equals(config.cluster().nonVoters())
+            if (failed || hasGrown(config.cluster(), settings) || !settings.addresses().isEmpty() || !settings.nonVoters().equals(config.cluster().nonVoters())
                     || !guestless(settings).equals(config.cluster().guestless())) {
                 apply(settings);
             }
@@ -66,13 +70,20 @@ final class KnownNodes {
         }
         Map<String, String> moved = applied.newIn(settings.addresses());
         NodeConfig filed = ConfigFile.readNode(folder.nodeYaml());
-        NodeConfig next = filed.in(filed.cluster().with(settings.nonVoters()).withGuestless(guestless(settings)).at(moved));
+        NodeConfig next = filed.in(withNodes(filed.cluster(), settings).withGuestless(guestless(settings)).at(moved));
         // Whatever else was changed in the file counts from the next start.
-        config = config.in(config.cluster().with(settings.nonVoters()).withGuestless(guestless(settings))
+        config = config.in(withNodes(config.cluster(), settings).withGuestless(guestless(settings))
                 .at(next.cluster().reach() instanceof Addresses voters ? voters.byNode() : Map.of()));
         // A node that moves itself needs its old address until it has stopped. Its next start writes the file.
         if (config.address().equals(listensOn)) {
             HostsFile.write(folder.run().resolve(HostsFile.NAME), config);
+        }
+        if (hasGrown(filed.cluster(), settings)) {
+            updateClusterFile(cluster -> hasGrown(cluster, settings) ? next.cluster() : cluster);
+        }
+        if (next.isVoter() && !filed.isVoter()) {
+            // Before node.yaml: a voter without this order would take its empty folder for a lost log.
+            QuorumJoin.order(folder);
         }
         if (!next.equals(filed)) {
             ConfigFile.write(folder.nodeYaml(), next);
@@ -80,8 +91,16 @@ final class KnownNodes {
         }
         if (!moved.isEmpty()) {
             new AppliedAddresses(settings.version(), settings.addresses()).write(folder);
-            updateClusterFile(moved);
+            updateClusterFile(cluster -> cluster.at(moved));
         }
+    }
+
+    private static boolean hasGrown(ClusterConfig known, ClusterSettings settings) {
+        return known.isAlone() && !settings.isAlone();
+    }
+
+    private static ClusterConfig withNodes(ClusterConfig known, ClusterSettings settings) {
+        return (hasGrown(known, settings) ? known.withVoters(settings.voters(), settings.addresses()) : known).with(settings.nonVoters());
     }
 
     /** Settings that differ about this node itself are from the time of another machine. They must not change its storage. */
@@ -93,12 +112,12 @@ final class KnownNodes {
     }
 
     /** The command line on this machine reads the cluster.yaml beside the node's folder. */
-    private void updateClusterFile(Map<String, String> moved) throws IOException {
+    private void updateClusterFile(UnaryOperator<ClusterConfig> change) throws IOException {
         Path file = new ClusterFolder(folder.root().getParent()).clusterYaml();
         if (Files.isWritable(file)) {
             ClusterConfig cluster = ConfigFile.readCluster(file);
             if (cluster.clusterId().equals(config.cluster().clusterId())) {
-                ConfigFile.write(file, cluster.at(moved));
+                ConfigFile.write(file, change.apply(cluster));
             }
         }
     }

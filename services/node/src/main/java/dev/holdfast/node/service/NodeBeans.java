@@ -1,5 +1,9 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.Addresses;
+
+import dev.holdfast.cluster.takeover.SavedState;
+
 import dev.holdfast.alerts.AlertOrders;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.MachineIdentity;
@@ -227,6 +231,8 @@ final class NodeBeans {
             DecisionWatch watch,
             Tally tally,
             HeardBeats heard,
+            NodeConfig config,
+            StateSaver saver,
             ReportAdditions additions) {
         Supplier<PoolHealth> volumes = () -> pool.newestUnder(watch.cluster().map(ClusterView::rules).orElse(null));
         MachineClock clock = SystemClock.INSTANCE;
@@ -239,6 +245,9 @@ final class NodeBeans {
                     fencing.heard(beat, offset);
                     tally.heard(beat, offset);
                     heard.heard();
+                    if (config.cluster().reach() instanceof Addresses) {
+                        saver.heard(beat);
+                    }
                 },
                 additions::addTo));
         host.onCarrierLoss(agent::beatEarly);
@@ -257,6 +266,12 @@ final class NodeBeans {
     @Singleton
     PrometheusMeterRegistry meters() {
         return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    }
+
+    @Bean(preDestroy = "close")
+    @Singleton
+    StateSaver stateSaver(NodeConfig config, NodeFolder folder, DecisionWatch watch) {
+        return new StateSaver(config.node(), SavedState.fileOf(folder), new StateSaver.Log(watch::state, watch::updates), InstantSource.system());
     }
 
     @Singleton

@@ -1,5 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.cluster.config.Addresses;
+
 import dev.holdfast.alerts.QuorumObservation;
 import dev.holdfast.broker.BrokerKeeper;
 import dev.holdfast.cluster.config.NodeConfig;
@@ -60,6 +62,7 @@ public final class NodeServices implements NodeService {
     private Optional<CommandServer> commands = Optional.empty();
     private Optional<BrokerKeeper> broker = Optional.empty();
     private final List<RoleKeeper> roles = new ArrayList<>();
+    private volatile Optional<StateSaver> saver = Optional.empty();
     private volatile Supplier<QuorumObservation> looks = () -> QuorumObservation.NOTHING;
 
     /** @param keeper empty if no broker runs in this process */
@@ -156,7 +159,10 @@ public final class NodeServices implements NodeService {
         quorum.ifPresent(own -> roles.add(
                 new RoleKeeper(config, folder.run(), ServiceName.QUORUM, new QuorumRoles(own, voters), watch)));
         gateway = quorum.map(own -> new GatewayService(gatewaySettings(watch), own::decides));
+        // The nodes of one host are lost together, so none of them can take over.
+        saver = agent.filter(_ -> config.cluster().reach() instanceof Addresses).map(_ -> context.getBean(StateSaver.class));
         context.getBean(IdsFirst.class).thenStart(() -> {
+            saver.ifPresent(StateSaver::start);
             watch.begin(clients.reader("decisions"));
             quorum.ifPresent(QuorumService::start);
             roles.forEach(RoleKeeper::start);
@@ -188,6 +194,11 @@ public final class NodeServices implements NodeService {
         } catch (IOException diskFull) {
             LoggerFactory.getLogger(NodeServices.class).warn("Cannot note the address of /live for the supervisor: {}", diskFull.toString());
         }
+    }
+
+    /** Whether this process has just read a heartbeat of that node. */
+    public boolean isHeard(String node) {
+        return saver.filter(own -> own.isHeard(node)).isPresent();
     }
 
     /** What the heartbeat of this process sees of the quorum; also before the start. */

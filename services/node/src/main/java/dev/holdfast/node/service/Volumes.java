@@ -1,5 +1,7 @@
 package dev.holdfast.node.service;
 
+import dev.holdfast.node.disk.ReturnOrder;
+
 import dev.holdfast.backup.work.NodeWork;
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
@@ -99,6 +101,7 @@ public final class Volumes implements Follower.Service {
     public Follower.Work begin(PresentIncarnation present, GuardClient guard) throws IOException {
         MirrorProcess mirrorProcess = new MirrorProcess(new MirrorLaunch(
                 facts.run(), present.incarnation(), routes.certificate(), process -> endWithGuests(guard, process)));
+        new ReturnOrder(facts.machine()).carryOut(facts.node(), storage.driver(), floors, log::state);
         OlderVolumes.setAside(facts.machine(), storage.driver());
         Incarnation incarnation = present.incarnation();
         Producer<byte[], byte[]> reports = clients.reports("replica-reports");

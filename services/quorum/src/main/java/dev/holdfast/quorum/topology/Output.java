@@ -87,8 +87,10 @@ record Output(Topic topic, Function<Step, List<Outgoing>> records) {
         return pool == null || pool.filling() == null ? List.of() : List.of(pool.usedPercent(), pool.detail(), pool.filling());
     }
 
+    /** With one voter, new settings change no lease, so no decision shows that a node has taken them on. */
     private static boolean changesDisarming(Step step) {
-        return step.before().plans().disarming() != null && !PlanProgress.awaited(step.before()).equals(PlanProgress.awaited(step.turn().state()));
+        return (step.before().plans().disarming() != null || step.before().isAlone())
+                && !PlanProgress.awaited(step.before()).equals(PlanProgress.awaited(step.turn().state()));
     }
 
     private static boolean changesFencing(Step step) {

@@ -123,7 +123,7 @@ final class AlertConditions {
         Map<String, Duration> away = new HashMap<>();
         for (GuestState guest : state.guests().values()) {
             if (guest.outage() != null) {
-                away.put(guest.name(), guest.outage().since().elapsed(state.nodes()));
+                away.put(guest.name(), guest.outage().since().elapsed(state));
             }
             if (guest.phase() instanceof GuestPhase.Running running
                     && state.node(running.runner().node()).isLive()) {
@@ -144,7 +144,7 @@ final class AlertConditions {
                         node,
                         copy != null && copy.epoch() == running.runner().epoch()
                                 ? owner.sentAt().minus(copy.takenAt())
-                                : running.since().elapsed(state.nodes()));
+                                : running.since().elapsed(state));
             }
         }
         return behind;
@@ -334,7 +334,7 @@ final class AlertConditions {
             add(own(Kind.REPLICATION, guest), AlertWords.replication(guest), USUAL);
             return;
         }
-        if (GuestFindings.lacksMirror(guest)) {
+        if (GuestFindings.lacksMirror(guest) && !state.isAlone()) {
             add(
                     own(Kind.REPLICATION, guest),
                     "Guest " + guest.name() + " has no mirror in sync, so only one node has its newest data",

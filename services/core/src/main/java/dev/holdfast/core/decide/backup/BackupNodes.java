@@ -40,7 +40,7 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     /** For a backup that is due: a fresh replica of a running guest, the newest one of any other. */
     static BackupNodes forBackup(ClusterState state, GuestState guest) {
         Optional<Snapshot> newest =
-                holders(state, guest).map(guest.replicas()::get).max(Snapshot.NEWEST_LAST);
+                holders(state, guest).map(node -> sourceOn(state, guest, node)).max(Snapshot.NEWEST_LAST);
         if (newest.isEmpty()) {
             return none(Reason.of("no-replica-elsewhere", "no other node holds a replica of it"));
         }
@@ -84,7 +84,7 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
         Duration young = guest.spec().backup().every().dividedBy(YOUNG_PART);
         Optional<Snapshot> newest = holders(state, guest)
                 .filter(node -> isInService(state, node))
-                .map(guest.replicas()::get)
+                .map(node -> sourceOn(state, guest, node))
                 .max(Snapshot.NEWEST_LAST);
         return holding(
                 state,
@@ -96,7 +96,9 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     /** The nodes that could get a new replica and back it up, the best first. */
     static List<String> receivers(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> !guest.liveCopies().contains(node) && guest.isTarget(node) && isInService(state, node))
+                .filter(node -> (!guest.liveCopies().contains(node) || usesOwnSnapshots(state, guest, node))
+                        && guest.isTarget(node)
+                        && isInService(state, node))
                 .sorted(Comparator.<String, Boolean>comparing(
                                 node -> state.node(node).poolTrouble() != null)
                         .thenComparing(untriedFirst(guest.backups().times().makeRetry()))
@@ -150,7 +152,7 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     /** How old the data of that node's replica is at least. Time in which the whole cluster was down is not counted. */
     static Duration age(ClusterState state, GuestState guest, String node) {
         BackupTimes times = guest.backups().times();
-        Optional<Duration> byOwner = ageByOwner(state, guest.replicas().get(node));
+        Optional<Duration> byOwner = ageByOwner(state, sourceOn(state, guest, node));
         Duration byLog = state.clock().now().minus(times.replicas().getOrDefault(node, times.since()));
         return byOwner.filter(age -> age.compareTo(byLog) > 0).orElse(byLog);
     }
@@ -177,8 +179,7 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     private static BackupNodes holding(
             ClusterState state, GuestState guest, Predicate<Snapshot> isGood, Reason otherwise) {
         List<String> ranked = holders(state, guest)
-                .filter(node ->
-                        isInService(state, node) && isGood.test(guest.replicas().get(node)))
+                .filter(node -> isInService(state, node) && isGood.test(sourceOn(state, guest, node)))
                 .sorted(untriedFirst(guest.backups().times().makeRetry()).thenComparing(leastBusyFirst(state)))
                 .toList();
         return ranked.isEmpty() ? none(otherwise) : new BackupNodes(ranked, null);
@@ -187,9 +188,31 @@ record BackupNodes(List<String> ranked, Reason obstacle) {
     /** What a node held before its volume became live is no replica any more. */
     private static Stream<String> holders(ClusterState state, GuestState guest) {
         return state.settings().nodes().stream()
-                .filter(node -> guest.replicas().containsKey(node)
-                        && !guest.mayRunOn(node)
-                        && !guest.liveCopies().contains(node));
+                .filter(node -> usesOwnSnapshots(state, guest, node)
+                        ? ownSnapshot(guest) != null
+                        : guest.replicas().containsKey(node)
+                                && !guest.mayRunOn(node)
+                                && !guest.liveCopies().contains(node));
+    }
+
+    /** With one voter there may be no other node, so the node that has the guest's volume backs it up. */
+    static boolean usesOwnSnapshots(ClusterState state, GuestState guest, String node) {
+        return state.isAlone() && guest.hasNewestVolumeOn(node);
+    }
+
+    /** The snapshot that the node would back up; null if it has none. */
+    static Snapshot sourceOn(ClusterState state, GuestState guest, String node) {
+        return usesOwnSnapshots(state, guest, node)
+                ? ownSnapshot(guest)
+                : guest.replicas().get(node);
+    }
+
+    /** A guest at rest has written after its last regular snapshot, and is about to get a final one. */
+    private static Snapshot ownSnapshot(GuestState guest) {
+        boolean getsFinalOne = guest.isAtRest() && !guest.replication().isPaused();
+        return guest.finalSnapshot() != null || getsFinalOne
+                ? guest.finalSnapshot()
+                : guest.replication().taken();
     }
 
     private static Comparator<String> untriedFirst(BackupRetry retry) {

@@ -221,7 +221,7 @@ public final class BackupOrders {
                         turn.state().node(node).incarnation(),
                         schedule().policy().to(),
                         newest(),
-                        guest().replicas().get(node),
+                        BackupNodes.sourceOn(turn.state(), guest(), node),
                         BackupNodes.age(turn.state(), guest(), node),
                         schedule().isThoroughDue(),
                         request == null ? null : request.commandId()));

@@ -53,6 +53,12 @@ public final class BackupRules {
                     BackupNodes.ageByOwner(turn.state(), arrived.snapshot()).orElse(Duration.ZERO);
             turn.observe(state -> BackupObservation.replicated(state, guest.name(), arrived.node(), age));
         }
+        if (report instanceof ReplicaReport.SnapshotTaken taken
+                && BackupNodes.usesOwnSnapshots(turn.state(), guest, taken.node())) {
+            Duration age =
+                    BackupNodes.ageByOwner(turn.state(), taken.snapshot()).orElse(Duration.ZERO);
+            turn.observe(state -> BackupObservation.replicated(state, guest.name(), taken.node(), age));
+        }
         BackupRequests.snapshotNews(turn, guest, report);
     }
 

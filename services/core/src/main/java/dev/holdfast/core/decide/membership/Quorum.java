@@ -70,7 +70,7 @@ public final class Quorum implements Stage {
         ClusterState state = turn.state();
         Frozen frozen = state.frozen();
         if (frozen != null
-                && frozen.since().hasPassed(Silence.longest(state), state.nodes())
+                && frozen.since().hasPassed(Silence.longest(state), state)
                 && knowsAllSinceFreeze(state)) {
             turn.decide(
                     Rule.R10_FREEZE,
@@ -113,7 +113,7 @@ public final class Quorum implements Stage {
                     Rule.COLD_START,
                     Reason.of("all-voters-back", "every voter is back"),
                     text -> new ClusterEvent.ColdStartEnded(text));
-        } else if (cold.noticed() && cold.since().hasPassed(wait, state.nodes())) {
+        } else if (cold.noticed() && cold.since().hasPassed(wait, state)) {
             turn.decide(
                     Rule.COLD_START,
                     Reason.of("cold-start-timeout", "waited %s s of log time", wait.toSeconds()),

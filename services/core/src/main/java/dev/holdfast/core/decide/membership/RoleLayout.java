@@ -25,11 +25,13 @@ record RoleLayout(ClusterState state, List<NodeState> voters) {
     /** So long all is calm before the roles leave a slow voter: the move must not disturb the recovery that brought them there. */
     private static final Duration BRIEF_CALM = Duration.ofSeconds(30);
 
-    /** Null while a voter has never named its roles. */
+    /** Null while a voter has never named its roles, or there is no second one to take them. */
     static RoleLayout of(ClusterState state) {
         List<NodeState> voters =
                 state.settings().voters().stream().map(state::node).toList();
-        return voters.stream().allMatch(voter -> voter.roles() != null) ? new RoleLayout(state, voters) : null;
+        return !state.isAlone() && voters.stream().allMatch(voter -> voter.roles() != null)
+                ? new RoleLayout(state, voters)
+                : null;
     }
 
     /** How busy a node is. */

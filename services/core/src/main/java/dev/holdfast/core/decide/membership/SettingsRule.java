@@ -34,6 +34,9 @@ public final class SettingsRule {
 
     /** Why these settings do not come into force; null if they do. */
     public static Reason refusalOf(ClusterState state, ClusterSettings next) {
+        if (state.isAlone() && !next.isAlone()) {
+            return GrowthRule.refusalOf(state, next);
+        }
         if (next.disarmed() || state.plans().disarming() != null) {
             return next.disarmed()
                     ? Reason.of("disarm-by-settings", "only the command 'disarm' disarms the cluster")
@@ -99,7 +102,7 @@ public final class SettingsRule {
             return Reason.of(
                     "other-cluster-id", "clusterId is %s; this cluster is %s", next.clusterId(), current.clusterId());
         }
-        if (!next.voters().equals(current.voters())) {
+        if (!next.voters().equals(current.voters()) && !GrowthRule.isGrowth(current, next)) {
             return Reason.of("voters-fixed", "voters are fixed at init: %s", current.voters());
         }
         if (next.areRecordsSigned() != current.areRecordsSigned() && !(mayBeginSigning && next.areRecordsSigned())) {
@@ -142,7 +145,7 @@ public final class SettingsRule {
         return refusal != null ? refusal : other;
     }
 
-    private static Reason refusalOfHaste(ClusterState state, ClusterSettings current) {
+    static Reason refusalOfHaste(ClusterState state, ClusterSettings current) {
         return state.nodes().values().stream()
                 .filter(NodeState::mayRunWhatItNames)
                 .filter(node -> node.settingsVersion() != current.version())

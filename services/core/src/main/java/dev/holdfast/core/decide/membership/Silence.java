@@ -18,6 +18,10 @@ public final class Silence {
 
     /** The longest of all nodes known, and of one that is not known and runs the settings in force. */
     public static Duration longest(ClusterState state) {
+        if (state.isAlone()) {
+            // Rule A3: no lease ends there, so only a heartbeat or a person's word tells of a node.
+            return state.settings().timing().silenceUntilFenced();
+        }
         return Stream.concat(
                         state.nodes().values().stream().map(node -> untilFenced(state, node)),
                         Stream.of(state.settings().timing().silenceUntilFenced()))

@@ -63,9 +63,15 @@ public final class Migrations {
 
     /** Why a machine that could migrate live must not. Cables may be pulled, and its writes would wait for the log (rule M2). */
     public static Optional<Reason> refusal(ClusterState state, GuestState guest, Runner runner) {
-        boolean isDisarmed = state.hasRules(RulesVersion.V4) && state.settings().disarmed();
+        boolean isDisarmed = state.hasRules(RulesVersion.V4) && state.settings().hasEndlessLease();
         if (!isDisarmed || !canMigrate(state, guest, runner)) {
             return Optional.empty();
+        }
+        if (state.isAlone()) {
+            return Optional.of(Reason.of(
+                    "no-migration-with-one-voter",
+                    "%s cannot migrate live while the cluster has one voter; run 'guest switchover %1$s --cold' to restart it on another node",
+                    guest.name()));
         }
         return Optional.of(Reason.of(
                 "no-migration-while-disarmed",

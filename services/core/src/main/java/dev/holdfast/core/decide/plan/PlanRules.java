@@ -38,6 +38,7 @@ public final class PlanRules {
             case OperatorCommand.StartCluster _ -> StopRules.start(turn, who);
             case OperatorCommand.RebootCluster reboot -> RebootRules.begin(turn, who, reboot);
             case OperatorCommand.CancelReboot _ -> RebootRules.cancel(turn, who);
+            case OperatorCommand.TakeOver takeOver -> Succession.answer(turn, takeOver, who);
             case OperatorCommand.SetBalancing set -> BalanceRules.set(turn, who, set.policy());
         };
     }

@@ -49,6 +49,10 @@ final class RebootRules {
     static Answer begin(Turn turn, String who, OperatorCommand.RebootCluster request) {
         ClusterState state = turn.state();
         Optional<Reason> refusal = Optional.ofNullable(state.plans().underWay())
+                .or(() -> Optional.of(Reason.of(
+                                "reboot-of-one-voter",
+                                "the cluster has one voter, so no guest can leave it; reboot the host yourself"))
+                        .filter(_ -> state.isAlone()))
                 .or(() -> whyUnsafe(state, NO_NODE))
                 .or(() -> whyNotAllowed(state, request.run()));
         if (refusal.isPresent()) {

@@ -161,7 +161,7 @@ public final class GuestReports {
 
     private static GuestEvent.GuestRecovered receipt(Turn turn, GuestState guest, Runner runner) {
         Outage outage = guest.outage();
-        Duration lasted = outage.since().elapsed(turn.state().nodes());
+        Duration lasted = outage.since().elapsed(turn.state());
         boolean isLive = turn.state().hasRules(RulesVersion.V4)
                 && guest.awaitsProbeAfterMigration()
                 && lasted.compareTo(PROBE_AFTER_MIGRATION) <= 0;

@@ -164,15 +164,19 @@ public final class LastCopies {
     }
 
     private static List<String> lacking(ClusterState state, GuestState guest, LastCopy copy) {
-        return state.settings().nodes().stream()
+        List<String> others = state.settings().nodes().stream()
                 .filter(node -> guest.isTarget(node) && !guest.liveCopies().contains(node) && !holds(guest, copy, node))
                 .filter(node -> state.node(node).isLive() && state.node(node).poolTrouble() == null)
                 .sorted()
                 .toList();
+        // With one voter, backups are made from the writer's own last snapshot.
+        return others.isEmpty() && state.isAlone() && !copy.taken()
+                ? List.of(guest.lastWriter().node())
+                : others;
     }
 
     private static boolean holds(GuestState guest, LastCopy copy, String node) {
-        return copy.taken() && guest.hasFinalSnapshotOn(node);
+        return copy.taken() && (guest.hasFinalSnapshotOn(node) || guest.hasNewestVolumeOn(node));
     }
 
     /** A target that fails does not hold up the ones after it. Once all were tried, the waits double. */

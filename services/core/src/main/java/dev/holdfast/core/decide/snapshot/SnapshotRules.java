@@ -122,7 +122,8 @@ public final class SnapshotRules {
                 .filter(node -> !node.equals(writer.name()) && guest.isTarget(node))
                 .map(state::node)
                 .filter(node -> node.isLive() && (node.poolTrouble() == null || !state.hasRules(RulesVersion.V4)))
-                .findFirst();
+                .findFirst()
+                .or(() -> Optional.of(writer).filter(_ -> state.isAlone()));
         if (target.isEmpty()) {
             return Answer.no(Reason.of(
                     "no-snapshot-target",
@@ -138,6 +139,10 @@ public final class SnapshotRules {
                         writer.incarnation(),
                         target.get().name(),
                         target.get().incarnation()));
+        if (target.get().equals(writer)) {
+            return Answer.yes(
+                    Reason.of("own-snapshot-ordered", "%s takes a snapshot of %s", writer.name(), guest.name()));
+        }
         return Answer.yes(Reason.of(
                 "final-snapshot-ordered",
                 "%s takes a snapshot of %s and sends it to %s",

@@ -22,7 +22,6 @@ import dev.holdfast.core.message.Impersonation;
 import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.Unreadable;
 import dev.holdfast.core.node.Incarnation;
-import dev.holdfast.core.node.Majority;
 import dev.holdfast.core.node.Runner;
 import dev.holdfast.core.plan.Disarming;
 import dev.holdfast.core.promise.GuardReport;
@@ -257,7 +256,7 @@ public final class Liveness implements Stage {
     /** Whoever joins is one version behind at the most, so that it may have taken on no other unheard than that in force. */
     private static Reason refusalOfOldSettings(Turn turn, Heartbeat beat) {
         long inForce = turn.state().settings().version();
-        boolean missedArming = Disarming.isEndless(beat.lease()) && turn.state().plans().disarming() == null;
+        boolean missedArming = Disarming.isEndless(beat.lease()) && turn.state().plans().disarming() == null && !turn.state().isAlone();
         return beat.settingsVersion() >= inForce - (missedArming ? 0 : 1)
                 ? null
                 : Reason.of(
@@ -348,6 +347,6 @@ public final class Liveness implements Stage {
 
     private static boolean isSilent(Turn turn, NodeState node) {
         int rounds = turn.state().settings().suspectRounds();
-        return Testimony.missedBy(turn.state(), node, rounds) >= Majority.WITNESSES;
+        return Testimony.missedBy(turn.state(), node, rounds) >= turn.state().witnesses();
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.core.decide.stage;
 
+import dev.holdfast.core.event.BackupEvent;
+
 import dev.holdfast.core.decide.Answer;
 import dev.holdfast.core.decide.Stage;
 import dev.holdfast.core.decide.StorageNames;
@@ -152,8 +154,12 @@ public final class Placement implements Stage {
      */
     private static void takeOverData(Turn turn, GuestSpecChange change) {
         EarlierData data = change.earlier();
-        if (data == null || StorageNames.isNew(turn.state(), change.spec().name())) {
+        if (data == null || data.inherited() == null && StorageNames.isNew(turn.state(), change.spec().name())) {
             return;
+        }
+        if (data.inherited() != null && change.spec().backup() != null) {
+            data.inherited().backups().forEach(
+                    backup -> turn.decide(Rule.OPERATOR, new BackupEvent.BackupFiled(change.spec().name(), 0, null, backup, null)));
         }
         boolean isGone = !turn.state().isNode(data.node())
                 || turn.state().node(data.node()).isOfMachineBefore(data.incarnation());

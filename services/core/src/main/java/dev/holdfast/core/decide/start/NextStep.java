@@ -91,7 +91,7 @@ public final class NextStep {
         if (state.storage().renames().containsKey(guest.name())) {
             return Reason.of("being-renamed", "it is being renamed");
         }
-        return guest.attempts().since().hasPassed(guest.attempts().backOff(), state.nodes())
+        return guest.attempts().since().hasPassed(guest.attempts().backOff(), state)
                 ? null
                 : Reason.of(
                         "back-off",
@@ -358,7 +358,7 @@ public final class NextStep {
                 && running.answering()
                 && guest.supervised().maintenance() == null
                 && !state.isHalted()
-                && running.since().hasPassed(BEFORE_FAILBACK, state.nodes());
+                && running.since().hasPassed(BEFORE_FAILBACK, state);
         String home = settled ? Candidates.preferredTo(state, guest, running.runner()) : null;
         if (home == null) {
             return false;

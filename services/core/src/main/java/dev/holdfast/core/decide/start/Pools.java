@@ -69,10 +69,10 @@ public final class Pools {
             return false;
         }
         boolean failedBefore = guest.handFailures() > 0;
-        if (failedBefore && !(running.answering() && running.since().hasPassed(BEFORE_NEXT_TRY, state.nodes()))) {
+        if (failedBefore && !(running.answering() && running.since().hasPassed(BEFORE_NEXT_TRY, state))) {
             return false;
         }
-        Duration ranFor = running.since().elapsed(state.nodes());
+        Duration ranFor = running.since().elapsed(state);
         String refuge = refuge(state, guest, node, guest.attempts().triedAfter(ranFor, guest.spec().restart()));
         if (refuge == null) {
             return Waits.waits(

@@ -48,7 +48,7 @@ public final class Branches {
         if (branch.dropWhy() != null) {
             return Reason.of("branch-drop-repeated", "%s", branch.dropWhy());
         }
-        return keep != null && branch.since().hasPassed(keep, state.nodes())
+        return keep != null && branch.since().hasPassed(keep, state)
                 ? Reason.of("branch-expired", "keepDivergent is %s", DurationText.of(keep))
                 : null;
     }

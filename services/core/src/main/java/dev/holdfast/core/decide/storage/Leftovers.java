@@ -55,7 +55,7 @@ public final class Leftovers {
     private static boolean isStillNeeded(ClusterState state, GuestState guest, Runner runner, String node) {
         if (guest.isDamagedOn(node)
                 && guest.phase() instanceof GuestPhase.Running running
-                && !running.since().hasPassed(DAMAGE_STAYS, state.nodes())) {
+                && !running.since().hasPassed(DAMAGE_STAYS, state)) {
             return true;
         }
         boolean isSecondCopy = guest.surplus().containsKey(node)

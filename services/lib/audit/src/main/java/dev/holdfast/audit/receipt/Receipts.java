@@ -240,7 +240,7 @@ public final class Receipts {
         }
         Duration after = state == null || state.outage() == null
                 ? null
-                : state.outage().since().elapsed(turn.after().nodes());
+                : state.outage().since().elapsed(turn.after());
         return new Line(line.entry(), line.hash(), line.at(), after, line.decision());
     }
 
@@ -259,7 +259,7 @@ public final class Receipts {
                     GuestEvent.AsideDropped _, GuestEvent.SetAside _, GuestEvent.VolumeSetAside _,
                     GuestEvent.ReplicationPaused _, GuestEvent.ReplicationResumed _, NodeEvent.BeatRefused _,
                     NodeEvent.ImpersonationRejected _, ClusterEvent.RecordRefused _, ClusterEvent.SettingsRefused _,
-                    ClusterEvent.RulesRaised _ -> false;
+                    ClusterEvent.RulesRaised _, ClusterEvent.TakenOver _ -> false;
             case BackupEvent _, GuestEvent.DeleteVolume _, StorageEvent.DeletionAnswered _ -> false;
             case GuestEvent about -> about.guest().equals(guest);
             case NodeEvent about -> ranOn.test(about.node());

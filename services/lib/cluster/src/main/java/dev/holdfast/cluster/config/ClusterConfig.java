@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param name        for people; small letters, digits and dashes, at most 30 characters
  * @param clusterId   Kafka's id of the cluster: 22 characters of URL-safe base64
  * @param reach       where the nodes are: a loopback network of this host, or an address for each
- * @param voters      names in order; the position counted from 1 is the node's id. 3, 5 or 7, fixed at init. Each has a
+ * @param voters      names in order; the position counted from 1 is the node's id. 1, 3, 5 or 7. Each has a
  *                    broker
  * @param nonVoters   nodes that were added since, without a broker
  * @param profile     timing profile: rapid, fast, default or careful
@@ -56,7 +56,8 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
         InvalidConfig.require(reach != null, "net", null,
                 "must be one of 127.77 to 127.99, unless 'addresses' gives an address for each node");
         InvalidConfig.require(voters != null, "nodes", null, "must list 3, 5 or 7 node names");
-        InvalidConfig.require(Set.of(3, 5, 7).contains(voters.size()), "nodes", voters, "must list 3, 5 or 7 node names");
+        InvalidConfig.require(Set.of(3, 5, 7).contains(voters.size()) || voters.size() == 1 && reach instanceof Addresses, "nodes", voters,
+                "must list 3, 5 or 7 node names" + (reach instanceof Addresses ? ", or only one" : ""));
         voters.forEach(node -> requireName("nodes", node));
         InvalidConfig.require(new HashSet<>(voters).size() == voters.size(), "nodes", voters, "must not repeat a name");
         requireUsable("nodes", voters);
@@ -101,6 +102,29 @@ public record ClusterConfig(String name, String clusterId, Reach reach, List<Str
     /** The same with these voters without guests. */
     public ClusterConfig withGuestless(List<GuestlessVoter> others) {
         return new ClusterConfig(name, clusterId, reach, voters, nonVoters, profile, registryUrl, dataset, secure, domain, reservesMemory, others);
+    }
+
+    /** Whether there is only one voter. */
+    public boolean isAlone() {
+        return voters.size() == 1;
+    }
+
+    /**
+     * The same cluster with these voters, and no other nodes. Only where each node has a host of its own.
+     *
+     * @param addresses for those that are no nodes here yet
+     */
+    public ClusterConfig withVoters(List<String> names, Map<String, String> addresses) {
+        Map<String, String> byNode = new LinkedHashMap<>();
+        names.forEach(node -> byNode.put(node, nodes().contains(node) ? addressOf(node) : addresses.get(node)));
+        return new ClusterConfig(
+                name, clusterId, new Addresses(byNode), names, List.of(), profile, registryUrl, dataset, secure, domain, reservesMemory, List.of());
+    }
+
+    /** The cluster that this node makes of itself at a takeover. */
+    public ClusterConfig successor(String node, String newId, String newProfile, Optional<URI> registry) {
+        return new ClusterConfig(name, newId, new Addresses(Map.of(node, addressOf(node))), List.of(node), List.of(), newProfile, registry,
+                dataset, secure, domain, reservesMemory, List.of());
     }
 
     public boolean isGuestless(String node) {

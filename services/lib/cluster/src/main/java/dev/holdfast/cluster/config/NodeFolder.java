@@ -68,4 +68,9 @@ public record NodeFolder(Path root) {
     public Path hostYaml() {
         return root.resolve("host.yaml");
     }
+
+    /** There while a takeover by this node is not finished. */
+    public Path takeover() {
+        return root.resolve("takeover");
+    }
 }

@@ -40,7 +40,7 @@ public final class AccessTopic {
     }
 
     public static NewTopic wanted() {
-        return new NewTopic(NAME, Topic.PARTITIONS, Topic.REPLICAS).configs(Map.of(
+        return new NewTopic(NAME, Topic.PARTITIONS, Topic.BROKERS_REPLICAS).configs(Map.of(
                 TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
                 TopicConfig.RETENTION_MS_CONFIG, "-1",
                 TopicConfig.RETENTION_BYTES_CONFIG, "-1",

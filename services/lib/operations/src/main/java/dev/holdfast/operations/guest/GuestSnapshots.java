@@ -50,7 +50,7 @@ public record GuestSnapshots(OperationContext context, String guest) {
         }
         boolean runs = !states.state().guests().get(guest).runners().isEmpty();
         Waiting.until(
-                () -> runs
+                () -> runs || states.state().isAlone()
                         ? lacking(states.state(), named.get()).isEmpty()
                         : named.get().nodes().size() > 1,
                 context.patience(),

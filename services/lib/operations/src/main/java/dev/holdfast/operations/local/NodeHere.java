@@ -1,5 +1,10 @@
 package dev.holdfast.operations.local;
 
+import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.cluster.config.ClusterFolder;
+import dev.holdfast.cluster.takeover.TakeoverNotice;
+import dev.holdfast.view.Failure;
+
 import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
@@ -20,6 +25,19 @@ public final class NodeHere {
     /** Empty if there is none, or more than one. */
     public static Optional<NodeConfig> find() {
         return in(FOLDERS);
+    }
+
+    /** @throws Failure if a node of this machine knows that this cluster was taken over, and so has no log any more */
+    public static void requireNotTakenOver(ClusterConfig cluster) {
+        for (String node : cluster.nodes()) {
+            try {
+                TakeoverNotice.known(new ClusterFolder(FOLDERS).node(node), cluster.clusterId()).ifPresent(notice -> {
+                    throw Failure.noAnswer(notice.whyDown(node));
+                });
+            } catch (IOException unreadable) {
+                // The log's silence is reported instead.
+            }
+        }
     }
 
     public static Optional<NodeConfig> in(Path folders) {

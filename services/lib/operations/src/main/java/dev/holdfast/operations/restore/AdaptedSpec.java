@@ -14,19 +14,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A specification from a backup, changed for the place that it comes to, with a note on each change. */
-record AdaptedSpec(GuestSpec spec, List<String> notes) {
+public record AdaptedSpec(GuestSpec spec, List<String> notes) {
 
-    AdaptedSpec(GuestSpec spec) {
+    public AdaptedSpec(GuestSpec spec) {
         this(spec, List.of());
     }
 
-    AdaptedSpec with(GuestSpec changed, String note) {
+    public AdaptedSpec with(GuestSpec changed, String note) {
         return new AdaptedSpec(
                 changed, Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     /** With assignments as {@code guest set} takes them. */
-    AdaptedSpec set(List<String> assignments) {
+    public AdaptedSpec set(List<String> assignments) {
         if (assignments.isEmpty()) {
             return this;
         }
@@ -67,7 +67,7 @@ record AdaptedSpec(GuestSpec spec, List<String> notes) {
     }
 
     /** The files that its {@code secret-file:} values name, and that do not exist. */
-    List<String> missingSecrets(Predicate<String> exists) {
+    public List<String> missingSecrets(Predicate<String> exists) {
         List<String> values = new ArrayList<>(spec.environment().values());
         if (spec.probe() instanceof ProbeSpec.Sql sql && sql.password() != null) {
             values.add(sql.password());

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks for signs of life of the cluster that made a backup. No lease keeps a guest from running in two clusters. */
-final class OldCluster {
+public final class OldCluster {
 
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(3);
 
@@ -32,7 +32,7 @@ final class OldCluster {
     private final Predicate<Place> answers;
 
     /** Where a node or a guest took connections. */
-    record Place(String what, String host, int port) {}
+    public record Place(String what, String host, int port) {}
 
     OldCluster(ClusterConfig present, Predicate<Place> answers) {
         this.present = present;
@@ -103,7 +103,7 @@ final class OldCluster {
     }
 
     /** Whether it takes a connection. Nothing is sent. */
-    static boolean connects(Place place) {
+    public static boolean connects(Place place) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(place.host(), place.port()), (int) CONNECT_WITHIN.toMillis());
             return true;

@@ -54,7 +54,9 @@ public final class Creation {
         lobby.say("This host is node %s of cluster %s: profile %s, volumes in %s.".formatted(
                 own, draft.name(), draft.profile(), draft.dataset().map(name -> "ZFS dataset " + name).orElse("plain directories")));
         int others = draft.voters().size() - 1;
-        lobby.gather(own.address(), others, "the " + others + " other hosts", this::admit);
+        if (others > 0) {
+            lobby.gather(own.address(), others, "the " + others + " other hosts", this::admit);
+        }
 
         Addresses addresses = addresses(members());
         ClusterConfig config = new ClusterConfig(draft.name(), draft.clusterId(), addresses, List.copyOf(addresses.byNode().keySet()),
@@ -65,7 +67,9 @@ public final class Creation {
         start(config, within);
         return "Cluster %s runs on %s, with access control. Its authority's key is on %s, in %s.%n".formatted(
                 config.name(), String.join(", ", config.nodes()), own.node(), UnitFolder.FOLDER.secrets().folder())
-                + "Next, on any of them: ./holdfast guest add infra/examples/web-server.yaml";
+                + (config.isAlone() ? "Nothing can fail over until './holdfast invite' has added two more hosts.%nNext: ".formatted()
+                        : "Next, on any of them: ")
+                + "./holdfast guest add infra/examples/web-server.yaml";
     }
 
     private Member admit(Greeting greeting, Machine machine) {
@@ -97,12 +101,12 @@ public final class Creation {
     }
 
     private void check(Member member, boolean isGuestless) {
-        member.check(draft.dataset(), isGuestless, PortCheck.OF_VOTER).ifPresent(networks -> hosts.put(member, new PathSurvey.Host(
+        member.check(draft.dataset(), isGuestless, PortCheck.OF_VOTER, 0).ifPresent(networks -> hosts.put(member, new PathSurvey.Host(
                 member.node(), LocalNetwork.resolve(member.address()).getHostAddress(), networks, member::reachesGuardPort)));
     }
 
     private void sayPaths() {
-        if (hosts.keySet().containsAll(members())) {
+        if (!draft.isAlone() && hosts.keySet().containsAll(members())) {
             List<PathSurvey.Host> all = members().stream().map(hosts::get).sorted(Comparator.comparing(PathSurvey.Host::node)).toList();
             PathSurvey survey = new PathSurvey();
             all.forEach(one -> all.subList(all.indexOf(one) + 1, all.size()).forEach(other -> survey.compare(one, other)));

@@ -1,5 +1,7 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.core.decide.membership.GrowthRule;
+
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
@@ -76,11 +78,25 @@ public final class Enrolment {
         }
         lobby.say("Node " + member.node() + " is starting.");
         Startup.await(within, left -> new BringUp(ClusterFile.read(folder.root()), folder, lobby::say).await(List.of(member.node()), left));
+        if (config.isAlone()) {
+            return growIfThree(member);
+        }
         if (guestless.isPresent()) {
             return "Node %s is live in cluster %s. It only votes.".formatted(member, config.name());
         }
         return "Node %s is live in cluster %s%s.%nNext: './holdfast replicas' shows its copies of the guests arriving.".formatted(
                 member, config.name(), config.isVoter(member.node()) ? "" : ", without a vote");
+    }
+
+    private String growIfThree(Member member) {
+        if (state().settings().nodes().size() < GrowthRule.VOTERS) {
+            return "Node %s is live in cluster %s, and gets replicas. Nothing can fail over yet.%nNext: './holdfast invite' for the third host."
+                    .formatted(member, config.name());
+        }
+        lobby.say("The cluster grows to three voters. If this is interrupted, './holdfast cluster grow' completes it.");
+        commands.accept(List.of("cluster", "grow"));
+        return "Node %s is live. Cluster %s has three voters now, and its guests can fail over once they have replicas.%nNext: './holdfast status'."
+                .formatted(member, config.name());
     }
 
     private List<String> replaceCommand(String node) {
@@ -100,7 +116,7 @@ public final class Enrolment {
         if (isGuestless) {
             NodeReplacement.guestless(state, new GuestlessVoter(member.node(), false));
         }
-        networks = member.check(config.dataset(), isGuestless, ports(member.node()));
+        networks = member.check(config.dataset(), isGuestless, ports(member.node()), state.epochs());
         PortCheck.requireOpen(member.address(), ports(member.node()));
         for (String node : config.nodes()) {
             if (!node.equals(member.node())) {
@@ -153,6 +169,9 @@ public final class Enrolment {
         config.nodes().stream().filter(node -> config.addressOf(node).equals(greeting.address())).findFirst().ifPresent(node -> {
             throw Failure.failed(greeting.address() + " is the address of node " + node + ". To take its place, add: --replace " + node);
         });
+        if (greeting.wish() == GuestsWish.NO_GUESTS && config.isAlone()) {
+            throw Failure.badInput("--no-guests: a cluster with one voter grows only by hosts that can take guests. Leave the option out");
+        }
         if (greeting.wish() == GuestsWish.NO_GUESTS) {
             throw Failure.badInput("--no-guests: an added node has no vote, so it would do nothing. Leave the option out, or take a "
                     + "voter's place with --replace NODE");
@@ -162,7 +181,8 @@ public final class Enrolment {
     }
 
     private List<Integer> ports(String node) {
-        return !config.isVoter(node) ? Ports.WITHOUT_BROKER : config.secure() ? PortCheck.OF_VOTER : Ports.ALL;
+        // In a cluster with one voter, each host is going to vote.
+        return !config.isVoter(node) && !config.isAlone() ? Ports.WITHOUT_BROKER : config.secure() ? PortCheck.OF_VOTER : Ports.ALL;
     }
 
     private ClusterState state() {

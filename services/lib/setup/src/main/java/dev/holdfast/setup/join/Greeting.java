@@ -78,7 +78,8 @@ public record Greeting(Kind kind, String node, String address, String clusterId,
     /** The name of its new node. A host name that is taken or unusable gives way to the first free letter. */
     String nameBeside(Collection<String> taken) {
         if (!clusterId.isEmpty()) {
-            throw Failure.failed("this host has node " + node + " already. To reuse it: " + MachineCheck.reset(node));
+            throw Failure.failed("this host has node " + node + " already. After a takeover, add --keep-volumes. Otherwise, to reuse it: "
+                    + MachineCheck.reset(node));
         }
         boolean usable = node.matches("[a-z][a-z0-9-]{0,29}") && !Set.of("links", "security", "localhost").contains(node);
         if (usable && !taken.contains(node)) {

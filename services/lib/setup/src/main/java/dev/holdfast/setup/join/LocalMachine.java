@@ -9,7 +9,6 @@ import dev.holdfast.core.node.HostNetworks;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.operations.local.NodeHere;
 import dev.holdfast.operations.local.UnitFolder;
-import dev.holdfast.setup.local.ForegroundNode;
 import dev.holdfast.view.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +33,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
     private final Consumer<String> progress;
     private List<Path> unstarted = List.of();
     private Optional<Path> watchdog = Optional.empty();
+    private Optional<ReturningHost> returning = Optional.empty();
 
     public LocalMachine(Consumer<String> progress) {
         this.progress = progress;
@@ -42,6 +42,11 @@ public final class LocalMachine implements Machine, AutoCloseable {
     /** For the node that is going to be installed. */
     public void useWatchdog(Path device) {
         watchdog = Optional.of(device);
+    }
+
+    /** The node that is going to be installed takes the volumes of that one. */
+    public void keepVolumesOf(ReturningHost host) {
+        returning = Optional.of(host);
     }
 
     @Override
@@ -53,7 +58,8 @@ public final class LocalMachine implements Machine, AutoCloseable {
                 }
                 case SAY, DONE, ABORT -> progress.accept(request.get("text"));
                 case CHECK -> {
-                    MachineCheck.require(folder, request.get("address"), request.get("dataset"));
+                    returning.ifPresent(host -> host.requireSuccessor(Long.parseLong(request.getOrDefault("epochs", "0"))));
+                    MachineCheck.require(folder, request.get("address"), request.get("dataset"), returning.isPresent());
                     boolean hasDirectories = request.get("dataset").isEmpty() && !"false".equals(request.get("guests"));
                     MachineCheck.advice(folder, hasDirectories).forEach(progress);
                     return Map.of("networks", String.join(",", listenAsGuard(request.get("address")).networks()));
@@ -69,7 +75,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
                 case PROBE -> PortCheck.requireOpen(request.get("address"), PortCheck.parse(request.get("ports")));
                 case INSTALL -> install(new FileBundle(request));
                 case EQUIP -> equip(new FileBundle(request));
-                case STOP -> stop(node().node());
+                case STOP -> Systemd.stop(node().node());
                 case SECURE -> secure(node());
                 case START -> start(request.get("node"));
             }
@@ -87,6 +93,10 @@ public final class LocalMachine implements Machine, AutoCloseable {
     }
 
     private void install(FileBundle files) throws IOException {
+        if (returning.isPresent()) {
+            returning.get().install(files);
+            return;
+        }
         unstarted = files.topLevel(folder.root()).stream().filter(Files::notExists).toList();
         files.writeTo(folder.root());
         if (watchdog.isPresent()) {
@@ -105,12 +115,6 @@ public final class LocalMachine implements Machine, AutoCloseable {
         files.writeTo(secrets);
     }
 
-    /** The supervisor first: 'systemctl stop' alone would have the guests moved. */
-    private void stop(String node) {
-        ForegroundNode.open(folder.node(node), List.of()).stop(LONGEST_STOP);
-        Systemd.control(node, "stop");
-    }
-
     private void secure(NodeConfig node) throws IOException {
         ClusterConfig secured = node.cluster().secured(true);
         ports.close();
@@ -121,7 +125,7 @@ public final class LocalMachine implements Machine, AutoCloseable {
     private void start(String node) {
         ports.close();
         guardPort.close();
-        if (!unstarted.isEmpty()) {
+        if (!unstarted.isEmpty() || returning.isPresent()) {
             unstarted = List.of();
             Systemd.control(node, "enable");
         }

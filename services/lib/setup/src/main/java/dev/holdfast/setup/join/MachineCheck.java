@@ -33,11 +33,12 @@ final class MachineCheck {
      * @param dataset empty for plain directories
      * @throws Failure with all findings, one on a line
      */
-    static void require(ClusterFolder folder, String address, String dataset) throws IOException {
+    static void require(ClusterFolder folder, String address, String dataset, boolean keepsVolumes) throws IOException {
         LocalNetwork.requireOwn(address);
         FileBundle.makeFolder(folder.root());
         FileStore store = Files.getFileStore(folder.root());
-        String findings = Stream.of(oldData(folder), java(), disk(folder.root(), store.type(), store.getUsableSpace()), zfs(dataset))
+        Stream<Optional<String>> ofEmptyHost = keepsVolumes ? Stream.empty() : Stream.of(oldData(folder), zfs(dataset));
+        String findings = Stream.concat(ofEmptyHost, Stream.of(java(), disk(folder.root(), store.type(), store.getUsableSpace())))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("\n"));
         if (!findings.isEmpty()) {

@@ -32,11 +32,13 @@ public record Member(String node, String address, Machine machine) {
      * Checks all that a new node needs of the machine, and holds its ports open for probes.
      *
      * @param guestless whether it only votes, and so needs no pool
+     * @param epochs the greatest of the cluster, by which an old host knows that this one has taken over
      * @return its further networks; empty if its release does not name them
      */
-    Optional<HostNetworks> check(Optional<String> dataset, boolean guestless, List<Integer> ports) {
+    Optional<HostNetworks> check(Optional<String> dataset, boolean guestless, List<Integer> ports, long epochs) {
         String volumes = guestless ? "" : dataset.orElse("").replace(ClusterConfig.NODE, node);
-        Map<String, String> answer = perform(Step.CHECK, Map.of("address", address, "dataset", volumes, "guests", String.valueOf(!guestless)));
+        Map<String, String> answer = perform(Step.CHECK, Map.of(
+                "address", address, "dataset", volumes, "guests", String.valueOf(!guestless), "epochs", String.valueOf(epochs)));
         checkClock();
         listen(ports);
         return Optional.ofNullable(answer.get("networks")).map(text -> new HostNetworks(List.of(text.split(","))));

@@ -9,7 +9,7 @@ public enum Step {
     /**
      * Check that a new node can run at {@code address}, with its volumes in {@code dataset} if that is not empty. Answer with the
      * machine's further {@code networks}, and on the guards' port in all of them. Release 0.3 does neither. With {@code guests} false,
-     * it gets no advice on volumes.
+     * it gets no advice on volumes. A host that keeps its volumes compares the cluster's {@code epochs} with its own.
      */
     CHECK,
     /** Answer with the machine's speed: {@code cores}, and {@code fsync} as a duration. Only for a voter without guests. */

@@ -1,5 +1,8 @@
 package dev.holdfast.setup.join;
 
+import dev.holdfast.setup.local.ForegroundNode;
+import dev.holdfast.operations.local.UnitFolder;
+
 import dev.holdfast.host.process.Command;
 import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.view.Failure;
@@ -24,6 +27,17 @@ public final class Systemd {
         if (!Command.of("systemctl", "cat", "holdfast@.service").withErrors().attempt().succeeded()) {
             throw Failure.failed("the unit holdfast@.service is missing. Install Holdfast's Debian package with apt");
         }
+    }
+
+    /** Stops the node's supervisor first: 'systemctl stop' alone would have the guests moved. */
+    public static void stop(String node) {
+        ForegroundNode.open(UnitFolder.FOLDER.node(node), List.of()).stop(LocalMachine.LONGEST_STOP);
+        control(node, "stop");
+    }
+
+    /** Starts the node now and at each boot, and does not wait for it. */
+    public static void enable(String node) {
+        control(node, "enable", "--now", "--no-block");
     }
 
     static void control(String node, String... verb) {

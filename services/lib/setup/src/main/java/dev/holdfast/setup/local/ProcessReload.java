@@ -114,7 +114,7 @@ public record ProcessReload(
                                 false))));
     }
 
-    private static Optional<ReloadRefusal> byGuard(GuardLook guard) {
+    private Optional<ReloadRefusal> byGuard(GuardLook guard) {
         if (!guard.outlivesServices()) {
             return Optional.of(new ReloadRefusal(
                     "its guard is of an older release, or holds no lease. Restart the whole node instead",
@@ -125,7 +125,9 @@ public record ProcessReload(
                 "too few voters promise to wait for it, so its guests would end. Check that 'holdfast schemas register' "
                         + "was run, and that UDP port " + Ports.GUARD
                         + " is open between the nodes. Or restart the whole node";
-        return guard.bearsReload() ? Optional.empty() : Optional.of(new ReloadRefusal(uncovered, false, true));
+        return guard.bearsReload(config.cluster())
+                ? Optional.empty()
+                : Optional.of(new ReloadRefusal(uncovered, false, true));
     }
 
     private Optional<CostFacts> facts() {

@@ -74,7 +74,7 @@ class PathSurveyTest {
         Member old = new Member(
                 "b", "10.77.0.2", (_, _) -> Map.of("time", Instant.now().toString()));
 
-        assertThat(old.check(Optional.empty(), false, List.of())).isEmpty();
+        assertThat(old.check(Optional.empty(), false, List.of(), 0)).isEmpty();
     }
 
     private static Host host(String node, int number, String... networks) {

@@ -121,6 +121,11 @@ public final class DirectoryDriver implements VolumeDriver {
         return driver;
     }
 
+    /** A driver that may only be asked what is there. It tidies nothing, so it may run beside the node's own. */
+    public static DirectoryDriver forReading(Path folder) throws IOException {
+        return new DirectoryDriver(folder.toRealPath(), false, Steps.NONE, () -> true, () -> true, 0);
+    }
+
     /** Fills an empty folder with the files of a snapshot. It only reads the volume, so it needs no driver and may run beside one. */
     public static void copySnapshot(Path folder, String guest, String snapshot, Path target, LongConsumer done) throws IOException {
         GuestVolume volume = new GuestVolume(VolumeLayout.of(folder, guest));

@@ -100,6 +100,28 @@ public record MirrorStore(VolumeDriver driver, String volume) {
         return true;
     }
 
+    /**
+     * Whether that mirror took a write after the snapshot had arrived here, so that the snapshot holds no write that the log lacks. An
+     * arrival {@link #trim trims} the log, which sets the time of its folder.
+     */
+    public boolean tookWritesAfter(Mirror mirror, Snapshot snapshot) throws IOException {
+        Path log = log(mirror.epoch(), mirror.generation());
+        if (children(log).stream()
+                .anyMatch(file -> file.getFileName().toString().startsWith("applied-"))) {
+            // A replay has set that time since, and was judged before.
+            return true;
+        }
+        TreeSet<Long> segments = Files.isDirectory(log) ? WriteLog.segments(log) : new TreeSet<>();
+        if (segments.isEmpty() || segments.last() < snapshot.sequence()) {
+            return false;
+        }
+        return segments.last() > snapshot.sequence()
+                || segments.size() == 1
+                        && Files.getLastModifiedTime(log.resolve(segments.last().toString()))
+                                        .compareTo(Files.getLastModifiedTime(log))
+                                > 0;
+    }
+
     /** The most room that a promotion needs to replay a log. */
     public long roomToReplay() {
         return LogRoom.toReplay(folder());

@@ -135,6 +135,11 @@ final class LiveDataset {
         return origin(datasets.state());
     }
 
+    /** The same, and nothing is finished or mounted. */
+    Optional<LiveOrigin> storedOrigin() throws IOException {
+        return datasets.state().part(GuestDatasets.LIVE).flatMap(live -> live.property(GuestState.ORIGIN)).map(LiveDataset::decode);
+    }
+
     private Optional<LiveOrigin> origin(GuestState state) throws IOException {
         Optional<Dataset> live = state.part(GuestDatasets.LIVE);
         if (live.isEmpty() || live.get().property(GuestState.ORIGIN).isEmpty()) {

@@ -64,11 +64,13 @@ public final class ZfsDriver implements VolumeDriver {
     private final Zfs zfs;
     private final ZfsCapabilities can;
     private final Steps steps;
+    private final boolean onlyReads;
     private final Readers readers;
     private final Map<String, GuestDatasets> guests = new ConcurrentHashMap<>();
 
-    private ZfsDriver(Config config, Zfs zfs, Steps steps) throws IOException {
+    private ZfsDriver(Config config, Zfs zfs, Steps steps, boolean onlyReads) throws IOException {
         this.config = config;
+        this.onlyReads = onlyReads;
         this.root = new DatasetName(config.dataset());
         this.zfs = zfs;
         this.steps = steps;
@@ -87,7 +89,7 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     public static ZfsDriver open(Config config, Zfs zfs, Steps steps) throws IOException {
-        ZfsDriver driver = new ZfsDriver(config, zfs, steps);
+        ZfsDriver driver = new ZfsDriver(config, zfs, steps, false);
         driver.createWithParents(driver.root);
         driver.readers.sweep();
         if (Files.exists(driver.mirrors())) {
@@ -97,6 +99,11 @@ public final class ZfsDriver implements VolumeDriver {
             Tidying.atOpen(driver.datasets(guest));
         }
         return driver;
+    }
+
+    /** A driver that may only be asked what is there. It tidies and mounts nothing, so it may run beside the node's own. */
+    public static ZfsDriver forReading(Config config) throws IOException {
+        return new ZfsDriver(config, new ZfsCommand(COMMAND_LIMIT), Steps.NONE, true);
     }
 
     /** Not by 'create -p': that mounts the parents, and fails if another node makes one of them at the same moment. */
@@ -335,7 +342,7 @@ public final class ZfsDriver implements VolumeDriver {
 
     @Override
     public Optional<LiveOrigin> origin(String guest) throws IOException {
-        return withLive(guest, LiveDataset::origin);
+        return withLive(guest, onlyReads ? LiveDataset::storedOrigin : LiveDataset::origin);
     }
 
     @Override

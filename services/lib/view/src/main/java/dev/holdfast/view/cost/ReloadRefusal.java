@@ -24,7 +24,9 @@ public record ReloadRefusal(String why, boolean mayBeForced, boolean mayPass) {
                         || facts.silent().contains(voter)
                         || facts.behind().contains(voter))
                 .toList();
-        if (voters.contains(node) && !Majority.reached(voters.size() - 1 - missing.size(), voters.size())) {
+        if (voters.contains(node)
+                && !state.isAlone()
+                && !Majority.reached(voters.size() - 1 - missing.size(), voters.size())) {
             return Optional.of(standstill(node, missing, facts));
         }
         return state.guests().values().stream()

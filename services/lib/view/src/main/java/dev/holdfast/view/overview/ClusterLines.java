@@ -96,6 +96,7 @@ public final class ClusterLines {
     private static String fencing(ClusterState state) {
         ClusterSettings settings = state.settings();
         return state.plans().disarming() != null ? "disarmed"
+                : state.isAlone() ? "nothing can fail over"
                 : "fenced after " + Span.of(settings.timing().silenceUntilFenced())
                         + (settings.fencing() == null ? "" : ", sooner by a power cut");
     }

@@ -160,7 +160,7 @@ public record Overview(
 
     /** Log time up to the newest beats: those in the published state may be much older. */
     public Duration elapsed(LogTimer timer) {
-        return clocks().elapsed(timer);
+        return clocks().elapsed(timer, state);
     }
 
     /** Voters that have not come back since the whole cluster was down. */

@@ -46,6 +46,10 @@ public record Notice(String name, String says, String advice) {
         if (state.settings() == null || state.liveVoters() == 0) {
             return Optional.empty();
         }
+        if (state.isAlone()) {
+            return Optional.of(new Notice("alone", "the cluster has one voter, so nothing can fail over, and no VM is mirrored",
+                    state.settings().nodes().size() < 3 ? "add hosts with './holdfast invite' until there are three" : "./holdfast cluster grow"));
+        }
         if (!PromiseFindings.areExchanged(state)) {
             return Optional.of(new Notice(
                     "promises", "the guards exchange no promises, so guests end if the log stalls or a node's services restart",
