@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 final class ClinicGuests {
 
     private static final String RECORDS =
-            "psql -qAt 'host=10.0.2.100 user=postgres connect_timeout=5 tcp_user_timeout=10000' -c ";
-    private static final String SHOP = "curl -fs -m 20 http://10.0.2.101:8080/cgi-bin/";
+            "psql -qAt 'host=10.0.2.100 user=postgres connect_timeout=5 tcp_user_timeout=10000 keepalives_idle=5' -c ";
+    private static final String SHOP = "curl -fs -m 20 http://10.99.0.101:8080/cgi-bin/";
 
     private final LabMachines lab;
     private final LabDatabase db;
@@ -39,7 +39,7 @@ final class ClinicGuests {
         addShop();
         addRecords();
         db.add();
-        lab.run("a", "holdfast guest set db 'nodes.allowed=[a, c]' 'replication.targets=[c]'");
+        lab.run("a", "holdfast guest set db 'nodes.allowed=[a, c]' 'replication.targets=[a, c]'");
         shop.begin();
         records.begin();
         lab.run("a", "holdfast guest set shop 'nodes.allowed=[a, b, c]'");
@@ -51,6 +51,8 @@ final class ClinicGuests {
                         .strip()),
                 "b",
                 "shop.raw");
+        // Behind its forwarded port, QEMU uses the network of the bridge for itself.
+        lab.run("client", "ip address add 10.99.0.9/24 dev br0");
         lab.run("b", "holdfast guest import shop.raw --name shop --forward 8080=80");
         lab.write("b", "shop.yaml", """
                 name: shop
@@ -59,7 +61,7 @@ final class ClinicGuests {
                   accelerator: emulated
                   disks: [{file: system.raw}]
                   network: [{forward: {8080: 80}}]
-                address: 10.0.2.101/24
+                address: 10.99.0.101/24
                 interface: br0
                 port: 8080
                 probe: {kind: http, path: /cgi-bin/boot, interval: 3s, timeout: 10s}

@@ -76,7 +76,7 @@ final class LabHosts implements AutoCloseable {
     /** Waits until the status on that host has a line that matches. */
     void awaitStatus(String host, String pattern) {
         lab.run(host, """
-                for _ in $(seq 60); do holdfast status --timeout 5s > status 2>&1; grep -E '%s' status && exit; sleep 2; done
+                for _ in $(seq 60); do holdfast status > status 2>&1; grep -E '%s' status && exit; sleep 2; done
                 cat status; exit 1""".formatted(pattern));
     }
 

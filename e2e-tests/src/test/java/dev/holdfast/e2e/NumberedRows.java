@@ -25,8 +25,8 @@ record NumberedRows(LabMachines lab, String guest, String insert, String list) {
     /** Returns once a row was acknowledged. */
     void begin() {
         lab.write("client", guest + ".load", """
-                n=0; while sleep 0.3; do n=$((n + 1)); %s > /dev/null 2>&1 && echo "${EPOCHREALTIME%%???} $n"; done
-                """.formatted(insert));
+                n=0; while sleep 0.3; do n=$((n + 1)); %s > /dev/null 2>> /root/%s.errors && echo "${EPOCHREALTIME%%???} $n"; done
+                """.formatted(insert, guest));
         lab.run(
                 "client",
                 "touch %s.rows; systemd-run -p StandardOutput=append:$HOME/%1$s.rows bash $HOME/%1$s.load"
@@ -37,7 +37,7 @@ record NumberedRows(LabMachines lab, String guest, String insert, String list) {
     void awaitRow() {
         int before = acknowledged().size();
         assertThat(Waiting.until(() -> acknowledged().size() > before, Duration.ofMinutes(3), Duration.ofSeconds(1)))
-                .as("a new row in " + guest)
+                .as(() -> "a new row in " + guest + ": " + lines("tail -n 5 " + guest + ".errors"))
                 .isTrue();
     }
 

@@ -98,6 +98,7 @@ public final class JoinCommand extends Verb implements TopCommand {
             }
             Optional<ReturningHost> returning = keepVolumes ? Optional.of(ReturningHost.stopped()) : Optional.empty();
             returning.ifPresent(here::keepVolumesOf);
+            returning.flatMap(ReturningHost::warning).ifPresent(screen()::progress);
             Joiner.Result result = Joiner.join(to, parsed, found -> greeting(address == null ? found : address, returning).with(wish), here);
             return done(result.text(), Fields.of("name", result.cluster()).and("node", result.node()));
         }

@@ -1,5 +1,8 @@
 package dev.holdfast.core.decide;
 
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.ClusterEvent;
@@ -28,6 +31,7 @@ class OneVoterTest {
 
     @BeforeEach
     void beat() {
+        cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.NEWEST, "test"));
         takeOnSettings();
     }
 

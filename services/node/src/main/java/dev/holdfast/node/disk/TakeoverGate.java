@@ -1,5 +1,7 @@
 package dev.holdfast.node.disk;
 
+import dev.holdfast.cluster.config.ConfigFile;
+
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
@@ -93,23 +95,25 @@ public final class TakeoverGate {
     }
 
     private Optional<TakeoverNotice> askOthers() {
-        List<CompletableFuture<Optional<TakeoverNotice>>> answers = config.cluster().voters().stream()
+        // Nodes may have joined a single voter since its start.
+        NodeConfig present = config.cluster().isAlone() ? ConfigFile.readNode(folder.nodeYaml()) : config;
+        List<CompletableFuture<Optional<TakeoverNotice>>> answers = TakeoverNotice.signers(present.cluster()).stream()
                 .filter(voter -> !voter.equals(config.node()) && !isHeard.test(voter))
-                .map(voter -> CompletableFuture.supplyAsync(() -> ask(voter), Thread::startVirtualThread)
+                .map(voter -> CompletableFuture.supplyAsync(() -> ask(present, voter), Thread::startVirtualThread)
                         .completeOnTimeout(Optional.empty(), ROUND_WITHIN.toMillis(), TimeUnit.MILLISECONDS))
                 .toList();
         return answers.stream().flatMap(answer -> answer.join().stream()).findFirst();
     }
 
-    private Optional<TakeoverNotice> ask(String voter) {
-        return NoticeAnswer.ask(config.cluster().hostOf(voter), config.cluster().clusterId())
+    private Optional<TakeoverNotice> ask(NodeConfig present, String voter) {
+        return NoticeAnswer.ask(present.cluster().hostOf(voter), config.cluster().clusterId())
                 .map(NoticeAnswer::notice)
-                .filter(notice -> isValid(notice, voter));
+                .filter(notice -> isValid(notice, present, voter));
     }
 
-    private boolean isValid(TakeoverNotice notice, String from) {
+    private boolean isValid(TakeoverNotice notice, NodeConfig present, String from) {
         try {
-            Optional<String> refusal = notice.refusal(config, folder);
+            Optional<String> refusal = notice.refusal(present, folder);
             refusal.ifPresent(
                     why -> logOnce("A notice of a takeover from the address of " + from + " is ignored: " + why));
             return refusal.isEmpty();

@@ -70,7 +70,8 @@ public final class Migrations {
         if (state.isAlone()) {
             return Optional.of(Reason.of(
                     "no-migration-with-one-voter",
-                    "%s cannot migrate live while the cluster has one voter; run 'guest switchover %1$s --cold' to restart it on another node",
+                    "%s cannot migrate live while the cluster has one voter; "
+ + "run 'guest switchover %1$s --cold' to restart it on another node",
                     guest.name()));
         }
         return Optional.of(Reason.of(

@@ -158,8 +158,9 @@ public final class Placement implements Stage {
             return;
         }
         if (data.inherited() != null && change.spec().backup() != null) {
+            // As requested ones: their proofs are on the old log, so the thinning could prefer a worse one.
             data.inherited().backups().forEach(
-                    backup -> turn.decide(Rule.OPERATOR, new BackupEvent.BackupFiled(change.spec().name(), 0, null, backup, null)));
+                    backup -> turn.decide(Rule.OPERATOR, new BackupEvent.BackupFiled(change.spec().name(), 0, change.commandId(), backup, null)));
         }
         boolean isGone = !turn.state().isNode(data.node())
                 || turn.state().node(data.node()).isOfMachineBefore(data.incarnation());

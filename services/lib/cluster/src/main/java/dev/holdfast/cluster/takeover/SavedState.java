@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /**
  * The cluster as a node read it last, for when the log is gone. Its file has one line for each fact: {@code contact TIME},
- * {@code clock NODE/INCARNATION TIME} and {@code entity KEY BASE64}. An entity is a value of {@code cluster.state} with the schema's derived
- * id, so every later release can read it.
+ * {@code clock NODE/INCARNATION TIME} and {@code entity KEY BASE64}. An entity is a value of {@code cluster.state} with the
+ * schema's derived id, so every later release can read it.
  *
  * @param contact when the log last moved, by this host's clock
  * @param clockOrigins for each incarnation that has taken a snapshot, when its own clock read zero

@@ -1,5 +1,8 @@
 package dev.holdfast.cluster.takeover;
 
+import java.util.List;
+import dev.holdfast.cluster.config.ClusterConfig;
+
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.ClusterSettings;
@@ -51,7 +54,7 @@ public record TakeoverNotice(String clusterId, String node, Instant at, String s
         if (!clusterId.equals(config.cluster().clusterId())) {
             return Optional.of("it is about another cluster");
         }
-        if (!config.cluster().isVoter(node)) {
+        if (!signers(config.cluster()).contains(node)) {
             return Optional.of("it is not by a voter");
         }
         if (!config.cluster().secure()) {
@@ -73,6 +76,11 @@ public record TakeoverNotice(String clusterId, String node, Instant at, String s
                         bytes(node),
                         bytes(at),
                         Base64.getDecoder().decode(signature));
+    }
+
+    /** The nodes whose notice counts. Beside a single voter, only a node without a vote can take over. */
+    public static List<String> signers(ClusterConfig cluster) {
+        return cluster.isAlone() ? cluster.nodes() : cluster.voters();
     }
 
     private static byte[] bytes(Object value) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Growth {
 
-    /** The reason of its disarming. A cluster that a person has disarmed since is not armed here. */
+    /** The reason of its disarming. A cluster that a person has disarmed is not armed here. */
     private static final String WHY = "the cluster grows to three voters";
 
     private static final Duration DISARMED_FOR = Duration.ofHours(1);
@@ -61,8 +61,7 @@ public final class Growth {
     private boolean takeStep() {
         try {
             ClusterState state = new StateReader(context.access()).state();
-            boolean isDisarmed = state.settings().disarmed()
-                    && state.plans().disarming().why().equals(WHY);
+            boolean isDisarmed = state.settings().disarmed() && (state.isAlone() || state.plans().disarming().why().equals(WHY));
             GrowthStep step = GrowthStep.next(
                     new GrowthStep.Facts(state.isAlone(), areCertified, isDisarmed, !state.isAlone() && isLogCopied()));
             if (!state.isAlone() || isReady(state)) {
@@ -109,7 +108,11 @@ public final class Growth {
                 say("arming the cluster");
                 new PlannedWork(context).arm();
             }
-            case DONE -> {}
+            case DONE -> {
+                if (settings.disarmed()) {
+                    say("warning: a person has disarmed the cluster, so nothing fails over until './holdfast arm'");
+                }
+            }
         }
     }
 

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before as the old cluster knew it
  * @param spec as it is declared in the new one
+ * @param isDeclared false if its data is all elsewhere: with an empty volume it would look like itself
  * @param notes what a person has to know about it
  * @param obstacle why it could not start here; null if it can, or is not meant to
  */
 public record GuestTakeover(
         GuestState before,
         GuestSpec spec,
-        LocalCopy copy,
-        List<String> notes,
+        LocalCopy copy, boolean isDeclared, List<String> notes,
         @Nullable String obstacle) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
@@ -41,17 +41,12 @@ public record GuestTakeover(
         return spec.name();
     }
 
-    /** A guest whose data is all elsewhere is left out. With an empty volume it would look like itself. */
-    public boolean isDeclared() {
-        return !(copy instanceof LocalCopy.Nothing) || before.lastWriter() == null;
-    }
-
     public boolean starts() {
         return isDeclared() && spec.requestedState() == RequestedState.STARTED;
     }
 
     GuestTakeover with(LocalCopy promoted) {
-        return new GuestTakeover(before, spec, promoted, notes, obstacle);
+        return new GuestTakeover(before, spec, promoted, isDeclared, notes, obstacle);
     }
 
     /** Which data it gets, with its time. It never says that nothing is lost: the old cluster may have run on unseen. */

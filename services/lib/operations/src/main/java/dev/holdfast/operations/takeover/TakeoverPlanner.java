@@ -48,14 +48,20 @@ public record TakeoverPlanner(String node, NodeFolder folder, ClusterState state
                     .set(options.assignmentsOf(name));
             LocalCopy copy = LocalCopy.of(guest, node, driver, state.epochs());
             GuestSpec spec = adapted.spec();
-            boolean starts = new GuestTakeover(guest, spec, copy, List.of(), null).starts();
+            boolean isDeclared = !(copy instanceof LocalCopy.Nothing) || hasNoDataElsewhere(guest);
+            boolean starts = isDeclared && spec.requestedState() == RequestedState.STARTED;
             String obstacle = starts ? obstacle(spec, plannedBytes) : null;
             plannedBytes += starts && obstacle == null && spec.machine() != null
                     ? spec.machine().memoryBytes()
                     : 0;
-            guests.add(new GuestTakeover(guest, spec, copy, adapted.notes(), obstacle));
+            guests.add(new GuestTakeover(guest, spec, copy, isDeclared, adapted.notes(), obstacle));
         }
         return guests;
+    }
+
+    /** Until its first start, an imported or restored guest is allowed only on the node that has its data. */
+    private boolean hasNoDataElsewhere(GuestState guest) {
+        return guest.lastWriter() == null && guest.spec().nodes().allowed().stream().allMatch(node::equals);
     }
 
     private GuestState guest(String name) {
@@ -79,13 +85,14 @@ public record TakeoverPlanner(String node, NodeFolder folder, ClusterState state
     }
 
     /** These rules name nodes that are gone, or need a second one. */
-    private static AdaptedSpec withoutNodeRules(GuestSpec spec) {
+    private AdaptedSpec withoutNodeRules(GuestSpec spec) {
         Map<String, List<String>> rules = new LinkedHashMap<>();
         rules.put("nodes.allowed", spec.nodes().allowed());
         rules.put("nodes.preferred", spec.nodes().preferred());
         rules.put("nodes.apart", spec.nodes().apart());
         rules.put("replication.targets", spec.replication().targets());
         rules.values().removeIf(List::isEmpty);
+        rules.remove("nodes.allowed", List.of(node));
         AdaptedSpec relaxed = new AdaptedSpec(spec)
                 .set(rules.keySet().stream().map(key -> key + "=").toList());
         String restoring = rules.entrySet().stream()

@@ -1,5 +1,7 @@
 package dev.holdfast.operations.takeover;
 
+import dev.holdfast.core.volume.FoundBranch;
+
 import dev.holdfast.cluster.takeover.SavedState;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.Backups;
@@ -63,6 +65,18 @@ public record VolumeTakeover(String node, SavedState saved, CopyPromotion promot
         }
         EarlierData data = guest.copy() instanceof LocalCopy.Nothing ? null : describe(guest.before(), isLive);
         return new GuestSpecChange("", "", guest.data(saved, node), Instant.EPOCH, guest.spec(), data);
+    }
+
+    /** Keeps the newest snapshot of each other volume from retention. The new log does not know that a removed guest has left it. */
+    public void pinOthers(List<GuestSpecChange> declared) throws IOException {
+        List<String> taken = declared.stream().map(guest -> guest.spec().storageName()).toList();
+        for (String volume : promotion.driver().guests()) {
+            Optional<StoredSnapshot> newest = promotion.driver().newest(volume);
+            if (!taken.contains(volume) && newest.isPresent()) {
+                promotion.driver().noteCommon(volume, FoundBranch.ofTakeover(), newest.get().snapshot().id());
+                progress.accept("note: the data of the removed guest " + volume + " stays on this host, but 'guest add' will not find it");
+            }
+        }
     }
 
     private EarlierData describe(GuestState guest, boolean isLive) throws IOException {

@@ -42,6 +42,21 @@ public record ReturningHost(NodeConfig old) {
         return host;
     }
 
+    /** What it cannot keep, if it has no saved state. */
+    public Optional<String> warning() {
+        return savedState().isPresent() ? Optional.empty() : Optional.of(
+                "warning: this host has no saved state. Its newest volumes and replicas become branches, but not its named snapshots, "
+                        + "nor what a mirror holds beyond its replica. Copy those out first if you need them");
+    }
+
+    private Optional<SavedState> savedState() {
+        try {
+            return SavedState.read(stateFile());
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
+    }
+
     private NodeFolder folder() {
         return UnitFolder.FOLDER.node(old.node());
     }
@@ -53,14 +68,7 @@ public record ReturningHost(NodeConfig old) {
 
     /** In any other cluster, the floors and snapshots here would outrank those of its guests. */
     void requireSuccessor(long epochsOfInviter) {
-        long own;
-        try {
-            own = SavedState.read(stateFile())
-                    .map(saved -> saved.state().epochs())
-                    .orElse(0L);
-        } catch (IOException damaged) {
-            own = 0;
-        }
+        long own = savedState().map(saved -> saved.state().epochs()).orElse(0L);
         if (epochsOfInviter <= own + CopyPromotion.RETURN_GAP) {
             throw Failure.failed(
                     "--keep-volumes: that cluster has not taken over from the cluster of this host. To join without the volumes: "

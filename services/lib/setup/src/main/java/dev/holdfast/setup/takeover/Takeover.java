@@ -181,6 +181,11 @@ public final class Takeover {
 
     /** Steps 1 to 4, and the start of the node. A person has said that the other hosts are off. */
     public void makeCluster(Duration within) throws IOException {
+        if (isUnderWay) {
+            // The plan refuses a mistyped option, which would otherwise be kept for every later run.
+            plan(files.state(), driver(false));
+            files.keep(options);
+        }
         if (present().cluster().clusterId().equals(old.cluster().clusterId())) {
             progress.accept("stopping node " + old.node());
             Systemd.stop(old.node());
@@ -222,7 +227,6 @@ public final class Takeover {
         SavedState saved = files.state();
         VolumeDriver driver = driver(true);
         List<GuestTakeover> planned = plan(saved, driver);
-        files.keep(options);
         VolumeTakeover volumes = new VolumeTakeover(old.node(), saved, promotion(saved, driver), progress);
         List<GuestSpecChange> guests = new ArrayList<>();
         for (GuestTakeover guest : planned) {
@@ -231,6 +235,7 @@ public final class Takeover {
                 guests.add(volumes.take(guest, options.except().contains(guest.name())));
             }
         }
+        volumes.pinOthers(guests);
         files.keep(guests);
     }
 
@@ -316,6 +321,7 @@ public final class Takeover {
         return List.of(
                 "The old log is in " + new NodeRenewal(cluster, old).archive() + ".",
                 "Logins, accounts of programs and fence levels are not carried over. Add them again.",
-                "The lost hosts know the login of the backup target. If they were stolen, change it there, and run 'backup target set' again.");
+                "The lost hosts know the login of the backup target. "
+ + "If they were stolen, change it there, and run 'backup target set' again.");
     }
 }

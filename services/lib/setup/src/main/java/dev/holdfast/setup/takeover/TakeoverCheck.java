@@ -1,5 +1,7 @@
 package dev.holdfast.setup.takeover;
 
+import dev.holdfast.cluster.takeover.TakeoverNotice;
+
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.takeover.SavedState;
 import dev.holdfast.operations.takeover.GuestTakeover;
@@ -67,7 +69,7 @@ public record TakeoverCheck(NodeConfig old, SavedState saved, List<String> signs
                 guest.notes().forEach(note -> lines.add(" ".repeat(width) + "note: " + note));
             }
         }
-        if (!old.isVoter()) {
+        if (!TakeoverNotice.signers(old.cluster()).contains(old.node())) {
             lines.add("warning: " + old.node()
                     + " had no vote, so the old hosts will ignore its takeover. Unplug them before they boot.");
         }

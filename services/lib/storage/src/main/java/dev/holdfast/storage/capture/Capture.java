@@ -140,11 +140,11 @@ public record Capture(
         }
     }
 
-    /** Quiet files that did not move while they were read: they still hold what was read, if they look the same. */
+    /** Quiet files that were read, and did not move meanwhile: they still hold what was read, if they look the same. */
     public Map<String, LiveFile> stable(Map<String, LiveFile> quiet) {
         SpillMap<LiveFile> stable = LiveFileCodec.newMap();
         quiet.forEach((path, file) -> {
-            if (!unstable.contains(path) && !tree.leftOut().contains(path)) {
+            if (tree.files().containsKey(path) && !unstable.contains(path) && !tree.leftOut().contains(path)) {
                 stable.add(path, file);
             }
         });

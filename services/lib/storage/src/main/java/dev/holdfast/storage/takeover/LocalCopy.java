@@ -22,6 +22,7 @@ public sealed interface LocalCopy {
     /** The newest snapshot alone. */
     record Replica(Snapshot snapshot) implements LocalCopy {}
 
+    /** No data of the guest is here. */
     record Nothing() implements LocalCopy {}
 
     /**

@@ -29,9 +29,6 @@ public record ReturningVolumes(
     public void keep(String volume) throws IOException {
         Optional<GuestState> old = storedAs(before, volume);
         Optional<GuestState> present = storedAs(now, volume);
-        if (old.isEmpty() && present.isEmpty()) {
-            return;
-        }
         long epochs = Math.max(
                 before.epochs(),
                 driver.newest(volume)

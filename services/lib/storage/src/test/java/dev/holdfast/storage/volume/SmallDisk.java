@@ -7,13 +7,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A small file system in memory; needs the right to mount. */
+/** A small file system; needs the right to mount. */
 public record SmallDisk(Path folder) implements AutoCloseable {
 
     public static SmallDisk mount(Path folder, String size) throws IOException {
         assumeTrue(
                 succeeds("mount", "-t", "tmpfs", "-o", "size=" + size, "holdfast-test", folder.toString()),
                 "a small file system cannot be mounted here");
+        return new SmallDisk(folder);
+    }
+
+    /** One with reflinks, in that new file. */
+    public static SmallDisk mountXfs(Path folder, Path image) throws IOException {
+        assumeTrue(
+                succeeds("sh", "-c", "truncate -s 4G \"$0\" && mkfs.xfs -q \"$0\" && mount -o loop \"$0\" \"$1\"", image.toString(), folder.toString()),
+                "XFS cannot be mounted here; infra/ci/prepare installs xfsprogs");
         return new SmallDisk(folder);
     }
 
