@@ -133,13 +133,14 @@ public final class TakeoverCommand extends ChangingVerb implements TopCommand {
                     STARTS_WITHIN);
         }
         takeover.leftBehind().forEach(screen()::progress);
-        String result = "Node %s has taken over, and is the only voter of cluster %s. ".formatted(node.node(), node.cluster().name());
+        String result = "Node %s has taken over, and is the only voter of cluster %s. "
+                .formatted(node.node(), node.cluster().name());
         String answers = silent.isEmpty()
                 ? "Each guest that was started answers."
                 : "No answer yet from " + String.join(", ", silent) + ": see './holdfast status'.";
         screen().result(
-                result + answers + "\nNothing can fail over until './holdfast invite' has added two hosts.",
-                Fields.of("node", node.node()).and("silent", silent));
+                        result + answers + "\nNothing can fail over until './holdfast invite' has added two hosts.",
+                        Fields.of("node", node.node()).and("silent", silent));
         return silent.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -1,8 +1,5 @@
 package dev.holdfast.core.decide;
 
-import dev.holdfast.core.message.RaiseRules;
-import dev.holdfast.core.message.RulesVersion;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.event.ClusterEvent;
@@ -14,6 +11,8 @@ import dev.holdfast.core.message.EarlierData;
 import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Inheritance;
 import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.RaiseRules;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.node.Incarnation;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.holdfast.node.disk;
 
 import dev.holdfast.cluster.config.ConfigFile;
-
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.cluster.config.Ports;
@@ -106,7 +105,8 @@ public final class TakeoverGate {
     }
 
     private Optional<TakeoverNotice> ask(NodeConfig present, String voter) {
-        return NoticeAnswer.ask(present.cluster().hostOf(voter), config.cluster().clusterId())
+        return NoticeAnswer.ask(
+                        present.cluster().hostOf(voter), config.cluster().clusterId())
                 .map(NoticeAnswer::notice)
                 .filter(notice -> isValid(notice, present, voter));
     }

@@ -71,7 +71,7 @@ public final class Migrations {
             return Optional.of(Reason.of(
                     "no-migration-with-one-voter",
                     "%s cannot migrate live while the cluster has one voter; "
- + "run 'guest switchover %1$s --cold' to restart it on another node",
+                            + "run 'guest switchover %1$s --cold' to restart it on another node",
                     guest.name()));
         }
         return Optional.of(Reason.of(

@@ -1,8 +1,6 @@
 package dev.holdfast.cluster.takeover;
 
-import java.util.List;
 import dev.holdfast.cluster.config.ClusterConfig;
-
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.message.ClusterSettings;
@@ -17,6 +15,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -61,7 +61,8 @@ public final class Growth {
     private boolean takeStep() {
         try {
             ClusterState state = new StateReader(context.access()).state();
-            boolean isDisarmed = state.settings().disarmed() && (state.isAlone() || state.plans().disarming().why().equals(WHY));
+            boolean isDisarmed = state.settings().disarmed()
+                    && (state.isAlone() || state.plans().disarming().why().equals(WHY));
             GrowthStep step = GrowthStep.next(
                     new GrowthStep.Facts(state.isAlone(), areCertified, isDisarmed, !state.isAlone() && isLogCopied()));
             if (!state.isAlone() || isReady(state)) {

@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 public record GuestTakeover(
         GuestState before,
         GuestSpec spec,
-        LocalCopy copy, boolean isDeclared, List<String> notes,
+        LocalCopy copy,
+        boolean isDeclared,
+        List<String> notes,
         @Nullable String obstacle) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)

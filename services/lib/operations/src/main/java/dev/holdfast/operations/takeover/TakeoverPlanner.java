@@ -61,7 +61,8 @@ public record TakeoverPlanner(String node, NodeFolder folder, ClusterState state
 
     /** Until its first start, an imported or restored guest is allowed only on the node that has its data. */
     private boolean hasNoDataElsewhere(GuestState guest) {
-        return guest.lastWriter() == null && guest.spec().nodes().allowed().stream().allMatch(node::equals);
+        return guest.lastWriter() == null
+                && guest.spec().nodes().allowed().stream().allMatch(node::equals);
     }
 
     private GuestState guest(String name) {

@@ -1,7 +1,5 @@
 package dev.holdfast.operations.takeover;
 
-import dev.holdfast.core.volume.FoundBranch;
-
 import dev.holdfast.cluster.takeover.SavedState;
 import dev.holdfast.core.backup.Backup;
 import dev.holdfast.core.backup.Backups;
@@ -10,6 +8,7 @@ import dev.holdfast.core.message.GuestSpecChange;
 import dev.holdfast.core.message.Inheritance;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.FoundBranch;
 import dev.holdfast.core.volume.NamedSnapshot;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.takeover.CopyPromotion;
@@ -69,12 +68,19 @@ public record VolumeTakeover(String node, SavedState saved, CopyPromotion promot
 
     /** Keeps the newest snapshot of each other volume from retention. The new log does not know that a removed guest has left it. */
     public void pinOthers(List<GuestSpecChange> declared) throws IOException {
-        List<String> taken = declared.stream().map(guest -> guest.spec().storageName()).toList();
+        List<String> taken =
+                declared.stream().map(guest -> guest.spec().storageName()).toList();
         for (String volume : promotion.driver().guests()) {
             Optional<StoredSnapshot> newest = promotion.driver().newest(volume);
             if (!taken.contains(volume) && newest.isPresent()) {
-                promotion.driver().noteCommon(volume, FoundBranch.ofTakeover(), newest.get().snapshot().id());
-                progress.accept("note: the data of the removed guest " + volume + " stays on this host, but 'guest add' will not find it");
+                promotion
+                        .driver()
+                        .noteCommon(
+                                volume,
+                                FoundBranch.ofTakeover(),
+                                newest.get().snapshot().id());
+                progress.accept("note: the data of the removed guest " + volume
+                        + " stays on this host, but 'guest add' will not find it");
             }
         }
     }

@@ -44,8 +44,10 @@ public record ReturningHost(NodeConfig old) {
 
     /** What it cannot keep, if it has no saved state. */
     public Optional<String> warning() {
-        return savedState().isPresent() ? Optional.empty() : Optional.of(
-                "warning: this host has no saved state. Its newest volumes and replicas become branches, but not its named snapshots, "
+        return savedState().isPresent()
+                ? Optional.empty()
+                : Optional.of("warning: this host has no saved state. Its newest volumes and replicas become branches, "
+                        + "but not its named snapshots, "
                         + "nor what a mirror holds beyond its replica. Copy those out first if you need them");
     }
 

@@ -322,6 +322,6 @@ public final class Takeover {
                 "The old log is in " + new NodeRenewal(cluster, old).archive() + ".",
                 "Logins, accounts of programs and fence levels are not carried over. Add them again.",
                 "The lost hosts know the login of the backup target. "
- + "If they were stolen, change it there, and run 'backup target set' again.");
+                        + "If they were stolen, change it there, and run 'backup target set' again.");
     }
 }

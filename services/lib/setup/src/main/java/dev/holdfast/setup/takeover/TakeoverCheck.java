@@ -1,9 +1,8 @@
 package dev.holdfast.setup.takeover;
 
-import dev.holdfast.cluster.takeover.TakeoverNotice;
-
 import dev.holdfast.cluster.config.NodeConfig;
 import dev.holdfast.cluster.takeover.SavedState;
+import dev.holdfast.cluster.takeover.TakeoverNotice;
 import dev.holdfast.operations.takeover.GuestTakeover;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.output.Fields;

@@ -58,7 +58,8 @@ class ReflinkContractTest extends VolumeContract {
             for (int small = 0; small < 600; small++) {
                 write(owner, "small-" + small, sequence);
             }
-            try (RandomAccessFile large = new RandomAccessFile(owner.live().resolve("file-" + random.nextInt(FILES)).toFile(), "rw")) {
+            try (RandomAccessFile large = new RandomAccessFile(
+                    owner.live().resolve("file-" + random.nextInt(FILES)).toFile(), "rw")) {
                 large.seek(large.length() / 2);
                 large.writeLong(random.nextLong());
             }

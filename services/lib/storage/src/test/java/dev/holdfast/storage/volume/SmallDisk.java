@@ -20,7 +20,12 @@ public record SmallDisk(Path folder) implements AutoCloseable {
     /** One with reflinks, in that new file. */
     public static SmallDisk mountXfs(Path folder, Path image) throws IOException {
         assumeTrue(
-                succeeds("sh", "-c", "truncate -s 4G \"$0\" && mkfs.xfs -q \"$0\" && mount -o loop \"$0\" \"$1\"", image.toString(), folder.toString()),
+                succeeds(
+                        "sh",
+                        "-c",
+                        "truncate -s 4G \"$0\" && mkfs.xfs -q \"$0\" && mount -o loop \"$0\" \"$1\"",
+                        image.toString(),
+                        folder.toString()),
                 "XFS cannot be mounted here; infra/ci/prepare installs xfsprogs");
         return new SmallDisk(folder);
     }
