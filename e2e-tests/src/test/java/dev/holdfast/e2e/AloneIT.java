@@ -118,6 +118,7 @@ class AloneIT {
         lab.run("client", "touch alerts; systemd-run python3 /root/hook.py");
         lab.write("a", "alerts.yaml", "webhook: {url: 'http://10.77.0.9:8000/'}");
         lab.run("a", "holdfast alerts set alerts.yaml && holdfast guest set counter 'command=[/bin/false]'");
+        lab.run("a", "pkill -9 -f 'counter.py [s]erve'");
         lab.run("client", "until grep counter alerts; do sleep 1; done");
     }
 

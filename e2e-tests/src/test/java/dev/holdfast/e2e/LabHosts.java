@@ -16,10 +16,9 @@ final class LabHosts implements AutoCloseable {
     /** It has the name of the unit after which a node starts. */
     private static final String ZFS_UNIT = """
             [Service]
-            Type=forking
             ExecStartPre=mknod -m 666 /dev/fuse c 10 229
             ExecStartPre=mkdir -p /run/lock
-            ExecStart=zfs-fuse --no-kstat-mount -p /run/zfs-fuse.pid
+            ExecStart=zfs-fuse --no-daemon --no-kstat-mount
             ExecStartPost=sh -c 'until zpool list; do sleep 0.2; done'
             [Install]
             WantedBy=multi-user.target

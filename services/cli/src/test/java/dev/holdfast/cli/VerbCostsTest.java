@@ -37,7 +37,7 @@ class VerbCostsTest {
             MEANS_IT,
             """
             down, security enable, fence confirm, fence end-promises, guest stop, guest disable, guest remove, guest rename, guest clear,
-            guest rollback, guest reset, guest power-button, cluster stop, cluster start, disarm, arm, balance,
+            guest rollback, guest reset, guest power-button, takeover, cluster stop, cluster start, disarm, arm, balance,
             guest accept-loss, accept-loss, backup restore, links cut, links silence, links delay""",
             FREE,
             """
@@ -59,7 +59,7 @@ class VerbCostsTest {
             security authority renew, security authority retire,
             replay, what-if, audit, audit sign, why, timeline, export, import, receipt, links status, links heal""",
             "is halted by the cluster before it costs anything",
-            "cluster reboot",
+            "cluster reboot, cluster grow",
             "keeps its guests, and refuses by a rule of its own",
             "node reload",
             "is of the laboratory",
