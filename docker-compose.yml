@@ -1,30 +1,31 @@
-# A cluster of three machines, each a few containers that share an address, their processes, and a volume: the machine itself
-# with the guard and the guests, and one for each service (broker, heartbeat, recovery, replication, quorum), which may be
-# restarted by itself. They find the other machines by the addresses in the configuration that "init" writes once.
+# A Holdfast cluster of three nodes on one computer. docs/compose.md explains it.
 #
-#   infra/docker/up                       builds and starts the cluster, a database under load and a Kafka UI (profile demo)
-#   infra/docker/client                   prints the settings of a Kafka client on this host
+# A node is a group of containers that share an address, a process namespace and a volume. One container runs the guard and
+# the guests. Each service (broker, heartbeat, recovery, replication, quorum) has its own, and can be restarted alone.
+# The container "init" writes the configuration once, with the addresses of all nodes.
 #
-#   ./holdfast --version                  builds what the image holds
-#   docker-compose up -d                  builds the image, makes the cluster, starts it
-#   docker-compose run --rm --no-deps cli status   any command of ./holdfast; without --no-deps a machine that was
-#                                         killed is started first
+#   infra/docker/up                       build and start the cluster, a database under load and a Kafka UI (profile demo)
+#   infra/docker/client                   print the settings for a Kafka client on this host
+#
+#   ./holdfast --version                  build the jars for the image
+#   docker-compose up -d                  build the image, create the cluster and start it
+#   docker-compose run --rm --no-deps cli status   run a holdfast command; without --no-deps, a killed node starts first
 #   https://localhost:8443                the web console; docs/compose.md says how to log in
-#   docker kill holdfast-a                pull the plug of a machine: all of its containers die with this one
-#   docker-compose up -d                  and switch it on again
-#   docker-compose restart a-quorum       restart one service; guests notice nothing of broker, quorum or replication
-#   docker-compose --profile full up -d   also Kafbat UI (http://localhost:8080), Prometheus (9090), Grafana (3000)
-#   docker-compose --profile demo --profile full down   stops everything in an orderly way; with -v the data goes, too
+#   docker kill holdfast-a                pull the plug of node a: all its containers die
+#   docker-compose up -d                  switch it on again
+#   docker-compose restart a-quorum       restart one service. Guests run on without broker, quorum or replication, but the
+#                                         writes of a mirrored VM wait while replication is down
+#   docker-compose --profile full up -d   also start Kafbat UI (http://localhost:8080), Prometheus (9090) and Grafana (3000)
+#   docker-compose --profile demo --profile full down   stop everything in order; -v also deletes all data
 #
-# After a reboot of the host Docker may leave some containers out: docs/compose.md has the unit that starts them.
+# After a reboot of the host, Docker may not start every container. docs/compose.md has a systemd unit that starts them.
 #
-# The cluster is made with access control: who may do what is in docs/security.md, keys and passwords in the volume
-# "cluster".
+# The cluster has access control (docs/security.md). Its keys and passwords are in the volume "cluster".
 #
-# Beside the nodes a schema registry is started. The cluster takes the ids of its schemas from it, once, when it is made;
-# after that no node misses it. With HOLDFAST_REGISTRY_URL= (empty) when the cluster is made nobody asks it.
+# A schema registry runs beside the nodes. Holdfast gets its schema ids there once, when it creates the cluster, and does not
+# need it afterwards. To use no registry, set HOLDFAST_REGISTRY_URL= (empty) before the first start.
 #
-# On a machine that pulls no images: infra/docker/base && infra/docker/images, and say which to take:
+# If the host cannot pull images, run infra/docker/base && infra/docker/images, and select the local images:
 #   export HOLDFAST_BASE=holdfast/base HOLDFAST_REGISTRY_IMAGE=holdfast/registry HOLDFAST_PROMETHEUS_IMAGE=holdfast/prometheus
 # With the jar of Kafdrop: HOLDFAST_KAFDROP_JAR=FILE infra/docker/images kafdrop; export HOLDFAST_KAFDROP_IMAGE=holdfast/kafdrop
 version: "2.4"
