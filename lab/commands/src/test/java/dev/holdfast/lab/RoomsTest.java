@@ -33,6 +33,10 @@ class RoomsTest {
     private static final String USE =
             "(?m)^(?:import (?:static )?|[^\"*/\\n]*?(?=dev\\.holdfast\\.[\\w.]+\\.[A-Z]))([\\w.]+)";
 
+    /** All of Kafka that is outside its clients, and what those call internal. */
+    private static final String KAFKA_INTERNAL = "(?m)^import (?:static )?(kafka\\.|scala\\.|com\\.yammer\\."
+            + "|org\\.apache\\.kafka\\.(?!clients\\.|common\\.|streams\\.)|org\\.apache\\.kafka\\.[\\w.]*\\.internals?\\.)";
+
     @ParameterizedTest
     @MethodSource("product")
     void theProductDoesNotUseTheLaboratory(String module) {
@@ -53,6 +57,22 @@ class RoomsTest {
                 .filteredOn(use -> !ALLOWED.allows(packageOf(use.file()), use.name()))
                 .as("imports that infra/lint/imports.txt does not allow")
                 .isEmpty();
+    }
+
+    @Test
+    void eachModuleKeepsKafkasInternalsInOnePackageAndTheManualListsThem() {
+        List<String> packages = read(ROOT.resolve("infra/lint/kafka-internals.txt")).lines().filter(line -> !line.startsWith("#")).toList();
+        String manual = read(ROOT.resolve("docs/kafka.md"));
+        List<Path> users = rooms().flatMap(module -> matches(ROOT.resolve(module).resolve("src/main/java"), KAFKA_INTERNAL).stream())
+                .map(Use::file)
+                .distinct()
+                .toList();
+
+        assertThat(packages.stream().map(name -> name.replaceFirst("\\..*", ""))).doesNotHaveDuplicates();
+        assertThat(users).isNotEmpty().allSatisfy(file -> {
+            assertThat(packages).as("a package for %s", file).anyMatch(name -> (packageOf(file) + ".").startsWith("dev.holdfast." + name + "."));
+            assertThat(manual.contains("`" + file.getFileName().toString().replace(".java", "`"))).as("a row for %s", file).isTrue();
+        });
     }
 
     @ParameterizedTest

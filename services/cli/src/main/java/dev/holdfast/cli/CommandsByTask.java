@@ -17,9 +17,9 @@ final class CommandsByTask {
             new Task("Handle trouble", "why trouble fence accept-loss takeover support"),
             new Task("Set up a cluster", "create invite join init settings alerts watchdog drill schemas"),
             new Task("Control access", "security login logout"),
-            new Task("Look back", "receipt timeline audit replay what-if export import"),
+            new Task("Look back", "receipt timeline audit replay what-if export"),
             new Task("Try Holdfast on one host", "demo up down nodes links"),
-            new Task("Test and measure Holdfast itself", "bench simulate conformance scenario"));
+            new Task("Test and measure Holdfast itself", "bench simulate scenario"));
 
     private CommandsByTask() {}
 

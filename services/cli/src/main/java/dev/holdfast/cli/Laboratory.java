@@ -32,6 +32,7 @@ final class Laboratory {
                 .setCommandName(name)
                 .setUnmatchedOptionsArePositionalParams(true);
         line.getCommandSpec().usageMessage().footerHeading("%n").footer("Example:", "  apt install ./holdfast-lab.deb");
+        line.getCommandSpec().usageMessage().hidden(name.equals("conformance"));
         return line;
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.quorum;
 
 import dev.holdfast.messaging.ClientSettings;
 import dev.holdfast.messaging.DecisionGroup;
+import dev.holdfast.quorum.internals.WaitingConsumer;
 import dev.holdfast.quorum.topology.Commits;
 import dev.holdfast.quorum.topology.ConstantTimestamp;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
     }
 
     /** Settings of one Kafka Streams client. */
-    Map<String, Object> streams() {
+    public Map<String, Object> streams() {
         Map<String, Object> settings = new HashMap<>(clients.streams());
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, DecisionGroup.APPLICATION);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
@@ -60,7 +61,7 @@ public record QuorumSettings(String cluster, String node, ClientSettings clients
         settings.put(StreamsConfig.mainConsumerPrefix("max.poll.records"), RECORDS_AT_ONCE);
         settings.put(StreamsConfig.mainConsumerPrefix("max.partition.fetch.bytes"), FETCH_BYTES);
         settings.put(StreamsConfig.mainConsumerPrefix("max.poll.interval.ms"), LONGEST_BETWEEN_POLLS_MS);
-        settings.put(StreamsConfig.InternalConfig.INTERNAL_CONSUMER_WRAPPER, WaitingConsumer.class);
+        settings.put(WaitingConsumer.SETTING, WaitingConsumer.class);
         settings.put(StreamsConfig.TASK_TIMEOUT_MS_CONFIG, 5_000L);
         settings.put(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(StreamsConfig.LOG_SUMMARY_INTERVAL_MS_CONFIG, -1L);

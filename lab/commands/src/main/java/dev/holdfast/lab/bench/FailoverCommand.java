@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  ./holdfast bench failover --runs 10 --pull owner,worst --profile fast,default --idle --resume runs.jsonl",
-            "  ./holdfast bench failover --fencing power,silence --how kill,silence --profile fast,quick --resume runs.jsonl",
+            "  ./holdfast bench failover --fencing power,silence --how kill,silence --profile fast,rapid --resume runs.jsonl",
             "  ./holdfast bench failover --guest vm --storage zfs --how kill,silence --pull owner --profile fast",
             "  ./holdfast bench failover --summary runs.jsonl   print the tables without measuring",
         })
@@ -58,7 +58,7 @@ final class FailoverCommand extends Verb {
     private List<String> pulls;
 
     @Option(names = "--profile", paramLabel = "PROFILE", split = ",", defaultValue = "fast,default",
-            description = "Timing profiles: quick, rapid, fast, default, careful. Default: ${DEFAULT-VALUE}")
+            description = "Timing profiles: rapid, fast, default, careful. Default: ${DEFAULT-VALUE}")
     private List<String> profiles;
 
     @Option(names = "--how", paramLabel = "HOW", split = ",", defaultValue = "kill",
@@ -75,6 +75,7 @@ final class FailoverCommand extends Verb {
     private Duration bmcDelay;
 
     @Option(names = "--rehearsals", paramLabel = "N", defaultValue = "5",
+            hidden = true,
             description = "Losses to rehearse before profile quick is set. With fewer than 5 its lease is 6 s. Default: ${DEFAULT-VALUE}")
     private int rehearsals;
 
@@ -191,7 +192,7 @@ final class FailoverCommand extends Verb {
     private void check() {
         require(runs >= 1 && runs <= 1_000, "--runs " + runs + ": must be 1 to 1000");
         profiles.forEach(profile -> require(ClusterConfig.PROFILES.contains(profile) || profile.equals(Timing.QUICK.profile()),
-                "--profile '" + profile + "': must be quick, rapid, fast, default or careful"));
+                "--profile '" + profile + "': must be rapid, fast, default or careful"));
         require(rehearsals >= 0 && rehearsals <= 10, "--rehearsals " + rehearsals + ": must be 0 to 10");
         pulls.forEach(pull -> require(List.of("owner", "worst", "a", "b", "c").contains(pull),
                 "--pull '" + pull + "': must be owner, worst, or one of the nodes a, b and c"));

@@ -1,6 +1,7 @@
 package dev.holdfast.lab.bench;
 
 import dev.holdfast.encoding.CloudEvent;
+import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
 import dev.holdfast.view.Failure;
@@ -19,7 +20,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.header.Headers;
 
 /**
  * A topic that is kept as {@code audit.journal} is, but for the flush after every write, and holds a journal only to be
@@ -90,8 +91,8 @@ final class ScratchTopic implements AutoCloseable {
     }
 
     /** As an entry has them in the journal. */
-    private static RecordHeaders headers(long entry) {
-        RecordHeaders headers = new RecordHeaders();
+    private static Headers headers(long entry) {
+        Headers headers = RecordEncoder.emptyHeaders();
         new CloudEvent(
                 String.valueOf(entry), "dev.holdfast.JournalInput", "/holdfast/holdfast/a/quorum", Instant.now(), null)
                 .headers().forEach(headers::add);

@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Plays scenarios of another HA manager. Needs no cluster and starts none. */
 @Command(
         name = "conformance",
+        hidden = true,
         description = {
             "Run another HA manager's scenarios on the simulator and check the results.",
             "It checks where each guest runs, its requested state, and which nodes were fenced. A scenario that needs "

@@ -20,7 +20,6 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.internals.Topic;
 
 /** Leaders of all topics of a cluster, Kafka's own and those of Kafka Streams included. */
 public final class TopicLeaders {
@@ -106,8 +105,8 @@ public final class TopicLeaders {
 
     private static Role role(String topic) {
         return switch (topic) {
-            case Topic.GROUP_METADATA_TOPIC_NAME -> Role.OFFSETS;
-            case Topic.TRANSACTION_STATE_TOPIC_NAME -> Role.TRANSACTIONS;
+            case "__consumer_offsets" -> Role.OFFSETS;
+            case "__transaction_state" -> Role.TRANSACTIONS;
             default -> Role.TOPICS;
         };
     }

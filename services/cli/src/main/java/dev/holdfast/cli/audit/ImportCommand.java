@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Takes a file that somebody sent. */
 @Command(
         name = "import",
+        hidden = true,
         description = {
             "Check an exported journal and keep a copy in the data folder.",
             "Read the copy with --file. Importing changes nothing in any cluster.",

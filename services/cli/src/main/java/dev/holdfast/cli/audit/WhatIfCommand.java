@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         })
 public final class WhatIfCommand extends JournalVerb implements TopCommand {
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: rapid, fast, default, careful or quick.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Use the timings of this profile: rapid, fast, default or careful.")
     private String profile;
 
     @Option(names = "--lease", paramLabel = "DURATION", description = "Use this lease, for example 7s.")

@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
 /** Prints what the log has measured of its own gaps. */
 @Command(
         name = "gap",
+        hidden = true,
         description = {
             "Show how long the log stood still when it lost a voter.",
             "The lease of profile quick follows from the longest gap. It can be shorter than 6 s after 5 rehearsed losses: "

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /** Rehearses the losses from which the lease of profile quick follows. */
 @Command(
         name = "rehearse",
+        hidden = true,
         description = {
             "Rehearse the loss of the node with every role, for profile quick.",
             "Each run is a drill: the roles gather on the controller's node, that node falls silent and is fenced, and its guests "

@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
             "Fencing uses the longest timing that a node has reported since it joined. A shorter timing therefore speeds up failover "
                     + "only after the node rejoins.",
             "Unsafe values are refused, with the calculation. A change is also refused while a node still runs the previous version.",
-            "The lease of profile quick follows from rehearsed losses on this cluster. See 'settings rehearse'.",
         },
         footer = {
             "  ./holdfast settings set --profile careful --why 'slow disks until Friday'",
@@ -44,7 +43,7 @@ final class SettingsSet extends ChangingVerb {
             description = "beat, lease, wd, feed and margin as durations, rho as a fraction.")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: rapid, fast, default, careful or quick.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Take all values from a profile: rapid, fast, default or careful.")
     private String profile;
 
     @Option(names = "--check", description = "Only show what would change.")

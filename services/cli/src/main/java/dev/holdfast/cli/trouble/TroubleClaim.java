@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 /** "I am on it". */
 @Command(
         name = "claim",
+        hidden = true,
         description = {
             "Tell the others that you work on a node, a guest or the cluster.",
             "A claim blocks no command. It ends when its subject has been well for the settling time of alerts "

@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 /** Who works on what. */
 @Command(
         name = "trouble",
-        description = "Show who works on a trouble, or tell the others that you do.",
-        footer = "  ./holdfast trouble claim a --why 'on my way to the rack'",
+        description = "Show the open troubles, and who works on them.",
+        footer = "  ./holdfast trouble list",
         subcommands = {
             TroubleList.class,
             TroubleClaim.class,

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 /** Ends one's own claim. */
 @Command(
         name = "release",
+        hidden = true,
         description = "End your claim of a node, a guest or the cluster.",
         footer = "  ./holdfast trouble release a")
 final class TroubleRelease extends TroubleChange {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +46,6 @@ public final class BrokerKeeper implements RoleHolder {
     /** Returns at once. */
     public void start() {
         BrokerFault.catchAll(fault -> attempt.failure.complete(new IllegalStateException(fault.describe())));
-        MeterTicks.batch(KafkaYammerMetrics.defaultRegistry());
         Thread.ofPlatform().name("broker-keeper").daemon(false).start(this::run);
     }
 

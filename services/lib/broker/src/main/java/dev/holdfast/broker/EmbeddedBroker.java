@@ -124,7 +124,6 @@ final class EmbeddedBroker {
      * @throws RuntimeException if it cannot start, e.g. because its ports are in use
      */
     void start() {
-        RequestHistograms.register();
         controller.startup();
         try {
             recovery.run(awaitQuorum(controller.metadataCache(), controller.incarnationId()));

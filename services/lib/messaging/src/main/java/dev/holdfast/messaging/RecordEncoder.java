@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Makes whole Kafka records: key, framed value and CloudEvents headers of one writer. */
 public final class RecordEncoder {
@@ -79,7 +78,7 @@ public final class RecordEncoder {
      * @param eventId unique for this source
      */
     public Headers headers(String eventId, String key, Record body) {
-        RecordHeaders headers = new RecordHeaders();
+        Headers headers = emptyHeaders();
         CloudEvent.of(eventId, body, source, clock.instant(), key).headers().forEach(headers::add);
         if (body instanceof Decision decision) {
             headers.add(CloudEvent.DECISION_TYPE, CloudEvent.typeOf(decision.event()).getBytes(StandardCharsets.UTF_8));
@@ -90,5 +89,10 @@ public final class RecordEncoder {
     /** The key alone: UTF-8, or null if empty. */
     public static byte[] keyBytes(String key) {
         return key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Kafka has no public class for them. */
+    public static Headers emptyHeaders() {
+        return new ProducerRecord<>("", new byte[0]).headers();
     }
 }

@@ -13,7 +13,6 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * Keeps the topics of Kafka's two coordinators short. A broker that takes one over reads all of it before anything can be decided, and
@@ -28,7 +27,7 @@ final class CoordinatorTopics {
     static final String DIRTY_RATIO = "0.1";
 
     private static final List<ConfigResource> TOPICS = Stream.of(
-                    Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
+                    "__consumer_offsets", "__transaction_state")
             .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
             .toList();
 

@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +50,8 @@ final class RequestWriter {
             return write(requester, Optional.empty(), encoder.tombstone(topic.get(), asked.key()));
         }
         Received read = decoder.decode(
-                new Origin(asked.topic(), 0, 0, Instant.now()), RecordEncoder.keyBytes(asked.key()), asked.value(), new RecordHeaders());
+                new Origin(asked.topic(), 0, 0, Instant.now()), RecordEncoder.keyBytes(asked.key()), asked.value(),
+                RecordEncoder.emptyHeaders());
         Optional<Record> body = read instanceof Received.Message message ? requester.named(message.body()) : Optional.empty();
         return body.map(named -> write(requester, body, encoder.record(topic.get(), asked.key(), named))).orElse(NO_REQUEST);
     }

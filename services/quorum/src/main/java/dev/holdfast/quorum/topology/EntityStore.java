@@ -47,7 +47,7 @@ final class EntityStore {
         return new Stored(StateEntities.assemble(entities), head);
     }
 
-    /** Writes what changed. The head comes last, so a restore that ends early cannot pass {@link CommittedEntries}. */
+    /** Writes what changed. The head comes last, so a restore that ends early cannot pass {@code CommittedEntries}. */
     void save(ClusterState before, ClusterState after, JournalHead head) {
         StateEntities.changed(before, after).forEach((key, entity) -> {
             if (entity == null) {

@@ -15,6 +15,7 @@ import dev.holdfast.encoding.journal.CheckpointPlan;
 import dev.holdfast.encoding.journal.EntityCodec;
 import dev.holdfast.encoding.journal.JournalHead;
 import dev.holdfast.encoding.journal.JournalLines;
+import dev.holdfast.quorum.internals.CommittedEntries;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

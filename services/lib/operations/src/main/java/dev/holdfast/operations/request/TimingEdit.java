@@ -61,7 +61,7 @@ public final class TimingEdit {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
             throw Failure.badInput("'" + assignment + "' must be KEY=VALUE, for example lease=12s. "
-                    + "To set all values, use --profile fast, default, careful, quick or rapid");
+                    + "To set all values, use --profile fast, default, careful or rapid");
         }
         String key = assignment.substring(0, equals);
         String value = assignment.substring(equals + 1);

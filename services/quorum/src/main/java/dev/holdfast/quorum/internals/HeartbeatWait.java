@@ -1,4 +1,4 @@
-package dev.holdfast.quorum;
+package dev.holdfast.quorum.internals;
 
 import org.apache.kafka.clients.consumer.internals.HeartbeatRequestState;
 import org.apache.kafka.common.utils.Time;

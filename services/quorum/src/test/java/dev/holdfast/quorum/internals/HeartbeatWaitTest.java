@@ -1,8 +1,9 @@
-package dev.holdfast.quorum;
+package dev.holdfast.quorum.internals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.messaging.ClientSettings;
+import dev.holdfast.quorum.QuorumSettings;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.holdfast.quorum.topology;
+package dev.holdfast.quorum.internals;
 
 import dev.holdfast.encoding.journal.JournalHead;
 import org.apache.kafka.streams.processor.api.ProcessingContext;
@@ -12,12 +12,12 @@ import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
  *
  * <p>Kafka has no public interface for the metadata of positions. {@code QuorumServiceIT} fails if the number no longer arrives.
  */
-final class CommittedEntries {
+public final class CommittedEntries {
     private static final String KEY = "journal-entries";
 
     private final InternalProcessorContext<?, ?> context;
 
-    CommittedEntries(ProcessingContext context) {
+    public CommittedEntries(ProcessingContext context) {
         this.context = (InternalProcessorContext<?, ?>) context;
     }
 
@@ -26,7 +26,7 @@ final class CommittedEntries {
      *
      * @throws IllegalStateException if the state is older than the positions. The client is then built anew, and restores again.
      */
-    void requireRestored(JournalHead restored) {
+    public void requireRestored(JournalHead restored) {
         Long committed = context.processorMetadataForKey(KEY);
         if (committed != null && restored.entries() < committed) {
             throw new IllegalStateException(
@@ -35,7 +35,7 @@ final class CommittedEntries {
         }
     }
 
-    void advanceTo(JournalHead head) {
+    public void advanceTo(JournalHead head) {
         context.addProcessorMetadataKeyValue(KEY, head.entries());
         // Otherwise Kafka 4.4 also commits inputs that this task has not read since it was revived, at the positions
         // of the aborted transaction. Their records would be skipped.

@@ -1,4 +1,4 @@
-package dev.holdfast.quorum;
+package dev.holdfast.quorum.internals;
 
 import java.lang.reflect.Field;
 import java.util.Map;
@@ -8,6 +8,7 @@ import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.RequestManagers;
 import org.apache.kafka.clients.consumer.internals.StreamsRebalanceData;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.internals.ConsumerWrapper;
 
 /**
@@ -16,6 +17,9 @@ import org.apache.kafka.streams.internals.ConsumerWrapper;
  * HeartbeatWaitTest} fails when a new Kafka moves them, or no longer needs this.
  */
 public final class WaitingConsumer extends ConsumerWrapper {
+    /** The setting of Kafka Streams that names this class. */
+    public static final String SETTING = StreamsConfig.InternalConfig.INTERNAL_CONSUMER_WRAPPER;
+
     /** Called before the consumer subscribes, so it has sent no heartbeat yet. */
     @Override
     public void wrapConsumer(
