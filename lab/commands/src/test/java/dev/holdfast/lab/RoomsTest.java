@@ -61,17 +61,26 @@ class RoomsTest {
 
     @Test
     void eachModuleKeepsKafkasInternalsInOnePackageAndTheManualListsThem() {
-        List<String> packages = read(ROOT.resolve("infra/lint/kafka-internals.txt")).lines().filter(line -> !line.startsWith("#")).toList();
+        List<String> packages = read(ROOT.resolve("infra/lint/kafka-internals.txt"))
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
         String manual = read(ROOT.resolve("docs/kafka.md"));
-        List<Path> users = rooms().flatMap(module -> matches(ROOT.resolve(module).resolve("src/main/java"), KAFKA_INTERNAL).stream())
+        List<Path> users = rooms().flatMap(
+                        module -> matches(ROOT.resolve(module).resolve("src/main/java"), KAFKA_INTERNAL).stream())
                 .map(Use::file)
                 .distinct()
                 .toList();
 
-        assertThat(packages.stream().map(name -> name.replaceFirst("\\..*", ""))).doesNotHaveDuplicates();
+        assertThat(packages.stream().map(name -> name.replaceFirst("\\..*", "")))
+                .doesNotHaveDuplicates();
         assertThat(users).isNotEmpty().allSatisfy(file -> {
-            assertThat(packages).as("a package for %s", file).anyMatch(name -> (packageOf(file) + ".").startsWith("dev.holdfast." + name + "."));
-            assertThat(manual.contains("`" + file.getFileName().toString().replace(".java", "`"))).as("a row for %s", file).isTrue();
+            assertThat(packages)
+                    .as("a package for %s", file)
+                    .anyMatch(name -> (packageOf(file) + ".").startsWith("dev.holdfast." + name + "."));
+            assertThat(manual.contains("`" + file.getFileName().toString().replace(".java", "`")))
+                    .as("a row for %s", file)
+                    .isTrue();
         });
     }
 

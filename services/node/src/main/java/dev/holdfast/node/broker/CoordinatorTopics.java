@@ -26,8 +26,7 @@ final class CoordinatorTopics {
     static final String SEGMENT_BYTES = "1048576";
     static final String DIRTY_RATIO = "0.1";
 
-    private static final List<ConfigResource> TOPICS = Stream.of(
-                    "__consumer_offsets", "__transaction_state")
+    private static final List<ConfigResource> TOPICS = Stream.of("__consumer_offsets", "__transaction_state")
             .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
             .toList();
 
