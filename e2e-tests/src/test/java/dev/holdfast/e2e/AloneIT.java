@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,9 +16,10 @@ import org.junit.jupiter.api.Test;
 /** A cluster with one voter: what it survives, what works in it, and how it grows to three. */
 @Tag("release")
 @NeedsMachines
+@NullMarked
 class AloneIT {
 
-    private static final int CUTS = Integer.getInteger("cuts", 5);
+    private static final int CUTS = 20;
     private static final String GROW = "holdfast cluster grow";
 
     private LabHosts hosts;

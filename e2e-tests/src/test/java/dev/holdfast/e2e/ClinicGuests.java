@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Three guests that take rows all the time: "db", a VM on a that is mirrored on c; "shop", a VM with replicas on b; and "records",
  * PostgreSQL with replicas on a.
  */
+@NullMarked
 final class ClinicGuests {
 
     private static final String RECORDS =

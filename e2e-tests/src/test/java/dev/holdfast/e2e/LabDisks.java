@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** The folders /var/lib/holdfast of {@link LabMachines}, on disks that can lose their power. That of a has ext4, the others XFS. */
+@NullMarked
 final class LabDisks implements AutoCloseable {
 
     private final LabMachines lab;

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** Three bare hosts with the package and disks that can lose their power, and a client. They have no cluster yet. */
+@NullMarked
 final class LabHosts implements AutoCloseable {
 
     /** It has the name of the unit after which a node starts. */

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A client on {@link LabMachines} that gives a guest numbered rows, and notes when each was acknowledged.
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
  * @param insert a command that stores the row {@code $n}
  * @param list a command that prints all rows
  */
+@NullMarked
 record NumberedRows(LabMachines lab, String guest, String insert, String list) {
 
     /** How far the stated time of a replica may be from the moment that it holds: the pause, and a row on its way. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two of three hosts lose their power for long, and the last one takes over as docs/takeover.md says. */
 @NeedsMachines
+@NullMarked
 class TakeoverIT {
 
     private static final String TAKEOVER = "holdfast takeover --others-are-off";

@@ -21,6 +21,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -154,7 +155,8 @@ public final class TakeoverCommand extends ChangingVerb implements TopCommand {
             throw Failure.failed(
                     danger + " If you have seen that they are off, add --others-are-off. Nothing was changed");
         }
-        String answer = System.console().readLine("%s%nHave you seen that they are off? Type 'off' to go on: ", danger);
+        String answer = Objects.requireNonNull(System.console())
+                .readLine("%s%nHave you seen that they are off? Type 'off' to go on: ", danger);
         if (answer == null || !answer.strip().equalsIgnoreCase("off")) {
             throw Failure.failed("not confirmed. Nothing was changed");
         }

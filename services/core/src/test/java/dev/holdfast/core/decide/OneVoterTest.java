@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Rules A1 to A3, G1 and T3. */
+@NullMarked
 class OneVoterTest {
 
     private static final Duration SOME_BEATS = Duration.ofSeconds(2);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The growth from one voter to three (rule G1). The command takes the steps that {@link GrowthStep} names. The nodes follow one file at a
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param rule the real one, or a mistaken one
  * @param marksFirst whether a node notes that it has to join the quorum before it notes that it votes
  */
+@NullMarked
 record GrowthModel(Function<GrowthStep.Facts, GrowthStep> rule, boolean marksFirst)
         implements Model<GrowthModel.World> {
 

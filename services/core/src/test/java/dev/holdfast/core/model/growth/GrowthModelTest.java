@@ -6,10 +6,12 @@ import dev.holdfast.core.model.Checker;
 import dev.holdfast.core.model.Outcome;
 import dev.holdfast.core.plan.GrowthStep;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@NullMarked
 class GrowthModelTest {
 
     private static final int MOST_STATES = 100_000;

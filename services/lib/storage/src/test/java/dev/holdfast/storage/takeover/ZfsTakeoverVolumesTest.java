@@ -3,6 +3,7 @@ package dev.holdfast.storage.takeover;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.zfs.Pools;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class ZfsTakeoverVolumesTest extends TakeoverVolumesTest {
 
-    private Pools pools;
+    private @Nullable Pools pools;
 
     @Override
     Store open(String node) throws IOException {

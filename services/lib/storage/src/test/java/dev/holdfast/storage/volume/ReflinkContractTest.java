@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract on XFS, where a snapshot clones the changed files and compares them after the pause. */
 @Tag("long")
+@NullMarked
 class ReflinkContractTest extends VolumeContract {
 
     private static final int FILES = 12;
@@ -23,7 +26,7 @@ class ReflinkContractTest extends VolumeContract {
     /** After this, the timestamps of a file are trusted. */
     private static final Duration QUIET = Duration.ofMillis(150);
 
-    private SmallDisk disk;
+    private @Nullable SmallDisk disk;
 
     @Override
     protected Store open(String node) throws IOException {
@@ -35,7 +38,7 @@ class ReflinkContractTest extends VolumeContract {
 
     @Override
     protected StagedVolume staged(String node, String guest) {
-        return StagedVolume.of(disk.folder().resolve(node).resolve("volumes"), Optional.empty(), guest);
+        return StagedVolume.of(folder.resolve("xfs").resolve(node).resolve("volumes"), Optional.empty(), guest);
     }
 
     @AfterEach
@@ -52,9 +55,9 @@ class ReflinkContractTest extends VolumeContract {
         for (int file = 0; file < FILES; file++) {
             write(owner, "file-" + file, 1 + random.nextInt(LARGEST));
         }
-        // So many small files make it worth reading ahead of the pause.
         Optional<String> base = Optional.empty();
         for (int sequence = 1; sequence <= 3; sequence++) {
+            // So many small files make it worth reading ahead of the pause.
             for (int small = 0; small < 600; small++) {
                 write(owner, "small-" + small, sequence);
             }
