@@ -1,6 +1,5 @@
 package dev.holdfast.messaging;
 
-import dev.holdfast.schemas.Topic;
 
 import dev.holdfast.messaging.security.Credentials;
 import java.time.Duration;
@@ -164,7 +163,8 @@ public record ClientSettings(String bootstrap, String clientId, Credentials cred
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("commit.interval.ms", 50);
         settings.put("num.stream.threads", 1);
-        settings.put("replication.factor", (int) Topic.BROKERS_REPLICAS);
+        // The brokers store this with the topology, and refuse a member that names another one.
+        settings.put("replication.factor", 3);
         settings.put("topic.min.insync.replicas", 2);
         settings.put("topic.flush.messages", 1);
         settings.put("ensure.explicit.internal.resource.naming", true);

@@ -35,7 +35,17 @@ public final class ClusterTopics {
      * @throws ExecutionException with Kafka's reason
      */
     public List<String> createMissing() throws ExecutionException, InterruptedException {
-        CreateTopicsResult result = admin.createTopics(wanted());
+        return create(wanted());
+    }
+
+    /** For a cluster with one voter. Kafka Streams would ask for three copies, which one broker cannot give. */
+    public void createChangelog() throws ExecutionException, InterruptedException {
+        NewTopic changelog = new NewTopic(DecisionGroup.CHANGELOG, Topic.PARTITIONS, Topic.BROKERS_REPLICAS);
+        create(List.of(changelog.configs(DecisionGroup.CHANGELOG_SETTINGS)));
+    }
+
+    private List<String> create(List<NewTopic> topics) throws ExecutionException, InterruptedException {
+        CreateTopicsResult result = admin.createTopics(topics);
         List<String> made = new ArrayList<>();
         for (Map.Entry<String, KafkaFuture<Void>> topic : result.values().entrySet()) {
             try {

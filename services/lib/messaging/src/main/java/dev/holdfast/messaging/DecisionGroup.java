@@ -16,6 +16,19 @@ public final class DecisionGroup {
     /** The application id of Kafka Streams. It names the group, and begins each transactional id. */
     public static final String APPLICATION = "holdfast-quorum";
 
+    /** The topic that holds its state. */
+    public static final String CHANGELOG = APPLICATION + "-state-changelog";
+
+    /** As every topic of ours, but with small segments, so that compaction keeps a cold restore short. */
+    public static final Map<String, String> CHANGELOG_SETTINGS = Map.of(
+            "cleanup.policy", "compact",
+            "min.insync.replicas", "2",
+            "unclean.leader.election.enable", "false",
+            "flush.messages", "1",
+            "segment.bytes", String.valueOf(4 << 20),
+            "min.cleanable.dirty.ratio", "0.2",
+            "max.message.bytes", String.valueOf(1 << 20));
+
     private DecisionGroup() {}
 
     /** Whether the member of the group with that client id runs on that node. Kafka Streams names it after its thread. */

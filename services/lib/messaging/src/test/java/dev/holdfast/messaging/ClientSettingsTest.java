@@ -100,6 +100,11 @@ class ClientSettingsTest {
                 .containsEntry("request.timeout.ms", 1_500).containsEntry("fetch.max.wait.ms", 500);
     }
 
+    @Test
+    void theReplicationFactorOfTheStoredTopologyStays() {
+        assertThat(settings.streams()).containsEntry("replication.factor", 3);
+    }
+
     private Map<String, Object> withApplication() {
         Map<String, Object> all = settings.streams();
         all.put("application.id", "holdfast-quorum");

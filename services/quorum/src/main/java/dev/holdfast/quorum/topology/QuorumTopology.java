@@ -9,12 +9,11 @@ import dev.holdfast.encoding.input.SchemaGate;
 import dev.holdfast.encoding.input.SignatureGate;
 import dev.holdfast.encoding.journal.CheckpointPlan;
 import dev.holdfast.encoding.journal.EntityCodec;
+import dev.holdfast.messaging.DecisionGroup;
 import dev.holdfast.messaging.RecordEncoder;
 import dev.holdfast.schemas.Topic;
 import dev.holdfast.schemas.TopicCatalogue;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.Serdes;
@@ -40,7 +39,6 @@ public final class QuorumTopology {
     /** Name of the state store. */
     public static final String STORE = "state";
 
-    private static final int MIB = 1024 * 1024;
 
     private QuorumTopology() {}
 
@@ -107,20 +105,7 @@ public final class QuorumTopology {
     static StoreBuilder<KeyValueStore<String, byte[]>> store() {
         return Stores.keyValueStoreBuilder(
                         Stores.inMemoryKeyValueStore(STORE), Serdes.String(), Serdes.ByteArray())
-                .withLoggingEnabled(changelog())
+                .withLoggingEnabled(DecisionGroup.CHANGELOG_SETTINGS)
                 .withCachingEnabled();
-    }
-
-    /** As every topic of ours, but with small segments, so that compaction keeps a cold restore short. */
-    private static Map<String, String> changelog() {
-        Map<String, String> settings = new HashMap<>();
-        settings.put("cleanup.policy", "compact");
-        settings.put("min.insync.replicas", "2");
-        settings.put("unclean.leader.election.enable", "false");
-        settings.put("flush.messages", "1");
-        settings.put("segment.bytes", String.valueOf(4 * MIB));
-        settings.put("min.cleanable.dirty.ratio", "0.2");
-        settings.put("max.message.bytes", String.valueOf(MIB));
-        return settings;
     }
 }

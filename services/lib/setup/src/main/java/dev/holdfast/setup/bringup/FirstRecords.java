@@ -71,6 +71,9 @@ final class FirstRecords {
     void write(Consumer<String> progress) {
         try {
             ClusterTopics topics = new ClusterTopics(access.admin());
+            if (config.isAlone()) {
+                topics.createChangelog();
+            }
             List<String> made = topics.createMissing();
             progress.accept(made.isEmpty() ? "all topics exist" : made.size() + " topics made");
             if (access.registeredSchemas().isEmpty()) {
