@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,7 +48,7 @@ final class LabDisks implements AutoCloseable {
     }
 
     void hang(String machine, Duration length) {
-        disks.get(machine).hang(length);
+        Objects.requireNonNull(disks.get(machine)).hang(length);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The growth from one voter to three (rule G1). The command takes the steps that {@link GrowthStep} names. The nodes follow one file at a
@@ -152,7 +153,7 @@ record GrowthModel(Function<GrowthStep.Facts, GrowthStep> rule, boolean marksFir
     }
 
     @Override
-    public String violation(World world) {
+    public @Nullable String violation(World world) {
         for (Node node : world.nodes) {
             if (node.has(Progress.RUNS) && !node.has(Progress.CERTIFIED)) {
                 return "a broker starts without a certificate";
