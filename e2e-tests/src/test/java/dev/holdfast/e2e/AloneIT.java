@@ -111,13 +111,13 @@ class AloneIT {
                 import http.server
                 class Hook(http.server.BaseHTTPRequestHandler):
                     def do_POST(self):
-                        with open("/root/alerts", "ab") as alerts:
+                        with open("alerts", "ab") as alerts:
                             alerts.write(self.rfile.read(int(self.headers["Content-Length"])))
                         self.send_response(204)
                         self.end_headers()
                 http.server.HTTPServer(("", 8000), Hook).serve_forever()
                 """);
-        lab.run("client", "touch alerts; systemd-run python3 /root/hook.py");
+        lab.run("client", "touch alerts; systemd-run --same-dir python3 hook.py");
         lab.write("a", "alerts.yaml", "webhook: {url: 'http://10.77.0.9:8000/'}");
         lab.run("a", "holdfast alerts set alerts.yaml && holdfast guest set counter 'command=[/bin/false]'");
         lab.run("a", "pkill -9 -f 'counter.py [s]erve'");

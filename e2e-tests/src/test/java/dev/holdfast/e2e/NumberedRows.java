@@ -27,7 +27,7 @@ record NumberedRows(LabMachines lab, String guest, String insert, String list) {
     /** Returns once a row was acknowledged. */
     void begin() {
         lab.write("client", guest + ".load", """
-                n=0; while sleep 0.3; do n=$((n + 1)); %s > /dev/null 2>> /root/%s.errors && echo "${EPOCHREALTIME%%???} $n"; done
+                n=0; while sleep 0.3; do n=$((n + 1)); %s > /dev/null 2>> ~/%s.errors && echo "${EPOCHREALTIME%%???} $n"; done
                 """.formatted(insert, guest));
         lab.run(
                 "client",
