@@ -58,13 +58,13 @@
     <avro.version>1.12.2</avro.version>
     <micronaut.version>5.0.2</micronaut.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <jackson.version>2.23.0</jackson.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <log4j.version>2.26.1</log4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <zxing.version>3.5.4</zxing.version>
+    <zxing.version>3.6.0</zxing.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>4.0.0</mariadb.version>
@@ -76,12 +76,12 @@
     <novnc.version>1.7.0</novnc.version>
     <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <httpcore.version>5.4.4</httpcore.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <greenmail.version>2.1.15</greenmail.version>
-    <cyclonedx.version>12.2.0</cyclonedx.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <cyclonedx.version>13.5.0</cyclonedx.version>
     <axe.version>4.11.1</axe.version>
     <junit.version>6.1.3</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -187,8 +187,6 @@
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
       <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${cyclonedx.version}</version></dependency>
-      <!-- The version that CycloneDX is built for. Micronaut's list would put in a later one, with another API. -->
-      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.1</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore.version}</version></dependency>
@@ -344,7 +342,7 @@
           </configuration>
         </plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin>
           <!-- This and the next are run by infra/ci/lint-style, which names the files. -->
           <groupId>com.diffplug.spotless</groupId>
