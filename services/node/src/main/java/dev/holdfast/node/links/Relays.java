@@ -16,8 +16,11 @@ import java.util.stream.Stream;
 
 /** All links between the nodes of one cluster: a listener per ordered pair and port, and what passes through them. */
 final class Relays {
+    /** A command that runs in a node may log in with a password. */
+    private static final List<Integer> TCP_PORTS = Stream.concat(Ports.ALL.stream(), Stream.of(Ports.USERS)).toList();
+
     /** Every port that is relayed. */
-    static final List<Integer> PORTS = Stream.concat(Ports.ALL.stream(), Stream.of(Ports.GUARD)).toList();
+    static final List<Integer> PORTS = Stream.concat(TCP_PORTS.stream(), Stream.of(Ports.GUARD)).toList();
 
     private final RelayLoop loop;
     private final DatagramRelays datagrams;
@@ -43,7 +46,7 @@ final class Relays {
         InetAddress plugSource = InetAddress.getByName(cluster.net().relaysOwn());
         for (Direction direction : directions(cluster)) {
             if (!directions.contains(direction)) {
-                for (int port : Ports.ALL) {
+                for (int port : TCP_PORTS) {
                     listeners.add(listener(cluster.net(), direction, port, plugSource));
                 }
                 datagrams.listen(cluster.net(), direction);

@@ -70,6 +70,17 @@ class LinksTest {
     }
 
     @Test
+    void aCommandInANodeReachesThePortForPasswordsOfAnother() throws IOException {
+        b.close();
+        b = new ServerSocket();
+        b.bind(new InetSocketAddress(net.real(2), Ports.USERS));
+        try (Socket fromA = new Socket(net.relay(1, 2), Ports.USERS); Socket atB = b.accept()) {
+            fromA.getOutputStream().write(1);
+            assertThat(atB.getInputStream().read()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void bytesPassInBothDirections() throws IOException {
         try (Pair pair = connect()) {
             pair.fromA.getOutputStream().write(1);
