@@ -134,7 +134,6 @@ final class EmbeddedBroker {
         broker.startup();
         leader.watch();
         SilentController.watch(node.id(), controller);
-        RaftBuffers.watch(node.id(), controller);
         SilentMembers.watch(node, broker);
         stalls.watch();
         gate.watch(List.of(broker.socketServer(), controller.socketServer()));

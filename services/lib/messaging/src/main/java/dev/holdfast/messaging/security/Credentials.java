@@ -64,10 +64,9 @@ public sealed interface Credentials {
         /** @throws UncheckedIOException if the file cannot be read */
         @Override
         public Map<String, Object> settings() {
-            ScramProvider.install();
             Map<String, Object> settings = trusting(authority);
             settings.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "SASL_SSL");
-            settings.put(SaslConfigs.SASL_MECHANISM, ScramClient.MECHANISM.mechanismName());
+            settings.put(SaslConfigs.SASL_MECHANISM, "SCRAM-SHA-512");
             // A Password, so that nobody prints it.
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, new Password(
                     "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(user)
