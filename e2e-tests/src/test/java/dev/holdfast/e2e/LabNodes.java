@@ -237,6 +237,14 @@ final class LabNodes implements VisibleMachines {
                 .toList();
     }
 
+    /** The processes of that node that have this main class. */
+    List<ProcessIdentity> running(String node, Class<?> program) {
+        return processes(node).stream()
+                .map(NodeProcess::identity)
+                .filter(process -> commandLine(process).contains(program.getName()))
+                .toList();
+    }
+
     private static NodeProcess identify(String node, ProcessIdentity process) {
         Optional<String> guest = Markers.guestOf(process.pid());
         if (guest.isPresent()) {

@@ -1,5 +1,9 @@
 package dev.holdfast.e2e;
 
+import dev.holdfast.host.process.ProcessIdentity;
+import dev.holdfast.probe.SqlMain;
+import dev.holdfast.replication.datapath.MirrorMain;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -69,6 +73,15 @@ final class SoakFaults {
         kinds.put("SERVICES_RELOADED", this::reload);
         kinds.put("NODE_STOPPED", lasting(node -> nodes.systemctl("stop", node)));
         kinds.put("DISK_HANGS", _ -> nodes.hangDisk(nodeWithoutGuests(), LASTS));
+        kinds.put("MIRROR_PROCESS_KILLED", lasting(_ -> signalMirrorProcess(NativeCalls.SIGKILL)));
+        kinds.put("MIRROR_PROCESS_FROZEN", lasting(_ -> signalMirrorProcess(NativeCalls.SIGSTOP)));
+        kinds.put("SQL_PROCESS_KILLED", lasting(_ -> signal(guests.plain().lastWriter().node(), SqlMain.class, NativeCalls.SIGKILL)));
+        SoakCommands commands = new SoakCommands(cluster, guests, faults);
+        kinds.put("PROMISES_ENDED", _ -> commands.endPromises());
+        kinds.put("TAKEOVER_REFUSED", commands::tryTakeover);
+        kinds.put("POWER_CUT_AFTER_A_STOP", _ -> commands.stopAndLoseItsNode());
+        kinds.put("FOLDER_APPLIED", _ -> commands.applyFolder());
+        kinds.put("DISK_ADDED_AND_DELETED", _ -> commands.addAndDeleteDisk());
         return kinds;
     }
 
@@ -77,7 +90,11 @@ final class SoakFaults {
      * out (docs/protocol.md, "Stated loss"). Otherwise only a heartbeat may be lost on its way.
      */
     static Duration unheard(String fault) {
-        return List.of("NODE_CUT_OFF", "MIX").contains(fault) ? Timing.DEFAULT.leaseAndWd() : Timing.DEFAULT.beat();
+        return switch (fault) {
+            case "NODE_CUT_OFF", "MIX" -> Timing.DEFAULT.leaseAndWd();
+            case "PROMISES_ENDED" -> SoakCommands.ON_PROMISES.plus(LASTS);
+            default -> Timing.DEFAULT.beat();
+        };
     }
 
     /** A node that has something to lose. */
@@ -129,6 +146,18 @@ final class SoakFaults {
         List<NodeProcess> victims = nodes.processes(node, role);
         assertThat(victims).as("processes of %s in the role %s", node, role).isNotEmpty();
         victims.forEach(process -> process.identity().kill());
+    }
+
+    private void signalMirrorProcess(int signal) {
+        GuestState guest = guests.mirrored();
+        List<String> both = List.of(guest.lastWriter().node(), guest.mirror().node());
+        signal(RandomFaults.pick(both, random), MirrorMain.class, signal);
+    }
+
+    private void signal(String node, Class<?> program, int signal) {
+        List<ProcessIdentity> victims = nodes.running(node, program);
+        assertThat(victims).as("processes of %s on %s", program, node).isNotEmpty();
+        victims.forEach(process -> NativeCalls.signal(process, signal));
     }
 
     private String nodeWithGuests() {
