@@ -1,11 +1,14 @@
 package dev.holdfast.schemas;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 
 /**
@@ -18,6 +21,8 @@ final class AsyncApiDocument {
     private static final int BROKER_PORT = 19092;
     private static final int HTTP_PORT = 19095;
 
+    private static final int PASSWORD_PORT = 19096;
+    private static final int DEEPEST_INDENT = 3;
     private static final String BINDINGS = "0.5.0";
     private static final String AVRO = "application/vnd.apache.avro;version=1.9.0";
     private static final String CLOUD_EVENT = "CloudEventHeaders";
@@ -35,9 +40,19 @@ final class AsyncApiDocument {
         this.version = version;
     }
 
-    /** JSON on one line, which is YAML too. Indented, it has 20,000 lines. */
+    /** JSON, which is YAML too. Each message and schema has one line: indented all the way, the document would have 20,000. */
     String yaml() {
-        return JSON.valueToTree(document()) + "\n";
+        return lines(JSON.valueToTree(document()), "") + "\n";
+    }
+
+    private static String lines(JsonNode value, String indent) {
+        if (!value.isObject() || indent.length() == DEEPEST_INDENT) {
+            return value.toString();
+        }
+        String inner = indent + " ";
+        return value.properties().stream()
+                .map(field -> inner + TextNode.valueOf(field.getKey()) + ": " + lines(field.getValue(), inner))
+                .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
     }
 
     private Map<String, Object> document() {
@@ -51,7 +66,10 @@ final class AsyncApiDocument {
                         + "(big-endian), and Avro. Every topic has one partition. The topics in JSON, cluster.feed and "
                         + "requests.NAME, are described in the manual's page programs.md."));
         document.put("defaultContentType", "application/avro");
-        document.put("servers", Map.of("cluster", server()));
+        document.put("servers", map(
+                "cluster", server(BROKER_PORT, "without access control", null),
+                "byCertificate", server(BROKER_PORT, "with access control, for programs", "certificate"),
+                "byPassword", server(PASSWORD_PORT, "with access control, for people", "password")));
         Map<String, Object> channels = new LinkedHashMap<>();
         Map<String, Object> operations = new LinkedHashMap<>();
         Map<String, Object> messages = new LinkedHashMap<>();
@@ -65,15 +83,19 @@ final class AsyncApiDocument {
         }
         document.put("channels", channels);
         document.put("operations", operations);
-        document.put("components", map("messages", messages, "schemas", schemas));
+        document.put("components", map("messages", messages, "schemas", schemas, "securitySchemes", map(
+                "certificate", map("type", "X509", "description", "TLS with a certificate of the cluster's authority."),
+                "password", map("type", "scramSha512", "description", "SASL_SSL with a person's name and password."))));
         return document;
     }
 
-    private static Map<String, Object> server() {
+    /** @param scheme null if the port asks for no login */
+    private static Map<String, Object> server(int port, String cluster, String scheme) {
         return map(
-                "host", "{node}.holdfast:" + BROKER_PORT,
-                "protocol", "kafka",
-                "description", "The broker of a node. Brokers name each other so; whoever connects has to know these names, for "
+                "host", "{node}.holdfast:" + port,
+                "protocol", scheme == null ? "kafka" : "kafka-secure",
+                "security", scheme == null ? List.of() : List.of(ref("components", "securitySchemes", scheme)),
+                "description", "The broker of a node, in a cluster " + cluster + ". A client must know the nodes by these names, for "
                         + "example from its /etc/hosts. Each node serves the schemas at its port " + HTTP_PORT + ".",
                 "variables", Map.of("node", map("default", "a", "description", "Name of a voter of the cluster.")),
                 "bindings", kafka(

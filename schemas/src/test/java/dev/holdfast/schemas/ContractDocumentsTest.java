@@ -66,7 +66,7 @@ class ContractDocumentsTest {
         assertThat(document.path("info").path("version").asText()).matches("\\d+\\.\\d+\\.\\d+");
         each(document.path("servers"), (name, server) -> {
             assertThat(server.path("host").asText()).as(name).isNotBlank();
-            assertThat(server.path("protocol").asText()).as(name).isEqualTo("kafka");
+            assertThat(server.path("protocol").asText()).as(name).isEqualTo(server.path("security").isEmpty() ? "kafka" : "kafka-secure");
             Pattern.compile("\\{(.*?)}").matcher(server.path("host").asText()).results().forEach(variable ->
                     assertThat(server.path("variables").has(variable.group(1))).as(variable.group()).isTrue());
         });
