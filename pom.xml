@@ -76,10 +76,11 @@
     <novnc.version>1.7.0</novnc.version>
     <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <httpclient.version>5.7</httpclient.version>
     <httpcore.version>5.5.1</httpcore.version>
-    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <!-- The version that CycloneDX is built for. Version 3 has another API. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <greenmail.version>2.1.19</greenmail.version>
     <cyclonedx.version>13.5.0</cyclonedx.version>
     <axe.version>4.11.1</axe.version>
@@ -193,7 +194,6 @@
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version><scope>test</scope>

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.cyclonedx.model.LicenseChoice;
+import org.cyclonedx.model.License;
 import org.cyclonedx.util.LicenseResolver;
 
 /** Finds the works of others in jars. It fails where it cannot give a notice, so that no package is built without one. */
@@ -148,8 +148,8 @@ final class Inventory {
         return identifiers.computeIfAbsent(
                 licenceName,
                 name -> Optional.ofNullable(LicenseResolver.resolve(name, false))
-                        .map(LicenseChoice::getLicenses)
-                        .map(licences -> licences.getFirst().getId()));
+                        .map(choice -> choice.getItems().getFirst().getLicense())
+                        .map(License::getId));
     }
 
     private static IllegalStateException unknown(Path jar, String what) {
