@@ -1,9 +1,5 @@
 package dev.holdfast.e2e;
 
-import dev.holdfast.host.process.ProcessIdentity;
-import dev.holdfast.probe.SqlMain;
-import dev.holdfast.replication.datapath.MirrorMain;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -11,7 +7,10 @@ import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.e2e.RandomFaults.Fault;
 import dev.holdfast.host.process.NativeCalls;
+import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.operations.local.Waiting;
+import dev.holdfast.probe.SqlMain;
+import dev.holdfast.replication.datapath.MirrorMain;
 import dev.holdfast.setup.local.NodeProcess;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +74,9 @@ final class SoakFaults {
         kinds.put("DISK_HANGS", _ -> nodes.hangDisk(nodeWithoutGuests(), LASTS));
         kinds.put("MIRROR_PROCESS_KILLED", lasting(_ -> signalMirrorProcess(NativeCalls.SIGKILL)));
         kinds.put("MIRROR_PROCESS_FROZEN", lasting(_ -> signalMirrorProcess(NativeCalls.SIGSTOP)));
-        kinds.put("SQL_PROCESS_KILLED", lasting(_ -> signal(guests.plain().lastWriter().node(), SqlMain.class, NativeCalls.SIGKILL)));
+        kinds.put(
+                "SQL_PROCESS_KILLED",
+                lasting(_ -> signal(guests.plain().lastWriter().node(), SqlMain.class, NativeCalls.SIGKILL)));
         SoakCommands commands = new SoakCommands(cluster, guests, faults);
         kinds.put("PROMISES_ENDED", _ -> commands.endPromises());
         kinds.put("TAKEOVER_REFUSED", commands::tryTakeover);
