@@ -1,5 +1,6 @@
 package dev.holdfast.alerts;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.DummySSLServerSocketFactory;
@@ -9,11 +10,15 @@ import dev.holdfast.cluster.config.NodeFolder;
 import dev.holdfast.core.alert.AlertMessage.Kind;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,7 +127,7 @@ class MailSenderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             false | host: localhost, security: none, user: holdfast, password: s3cret2 | refused the login
-            false | host: localhost, user: holdfast, password: s3cret                  | STARTTLS is required
+            false | host: localhost, user: holdfast, password: s3cret                  | no TLS with localhost
             true  | host: localhost, security: tls                                     | no TLS with localhost
             true  | host: 127.0.0.1, security: tls, caFile: ca.crt                     | No subject alternative names
             """)
@@ -134,12 +139,35 @@ class MailSenderTest {
         assertThat(server.getReceivedMessages()).isEmpty();
     }
 
+    @Test
+    void aServerWithoutStartTlsIsToldNoPassword() throws Exception {
+        try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<String> heard = new FutureTask<>(() -> {
+                try (Socket client = plain.accept()) {
+                    client.getOutputStream().write("220 ready\r\n250-hello\r\n250 AUTH PLAIN\r\n".getBytes(US_ASCII));
+                    return new String(client.getInputStream().readAllBytes(), US_ASCII);
+                }
+            });
+            Thread.startVirtualThread(heard);
+
+            Outcome outcome = AlertSender.send(
+                    receivers(plain.getLocalPort(), "host: localhost, user: holdfast, password: s3cret"), Channel.EMAIL, ALERT);
+
+            assertThat(outcome.detail()).contains("STARTTLS is required");
+            assertThat(heard.get()).startsWith("EHLO").doesNotContain("AUTH", "MAIL");
+        }
+    }
+
     private static ReceiversFile receivers(boolean tls, String fields) throws IOException {
+        return receivers((tls ? server.getSmtps() : server.getSmtp()).getPort(), fields);
+    }
+
+    private static ReceiversFile receivers(int port, String fields) throws IOException {
         ReceiversFile file = new ReceiversFile(new NodeFolder(folder));
         Files.writeString(file.path(), """
                 email: {port: %d, from: holdfast@example.org, to: [night@example.org, it@example.org], %s}
                 console: https://console/
-                """.formatted((tls ? server.getSmtps() : server.getSmtp()).getPort(), fields));
+                """.formatted(port, fields));
         return file;
     }
 }
