@@ -100,6 +100,44 @@ class TakeoverIT {
         lab.run("a", "test ! -e /var/lib/holdfast/a/machine/takeover-notices");
     }
 
+    @Test
+    @Tag("release")
+    void anInterruptedTakeoverIsNotTakenForAnEmptyCluster() {
+        lab.pair("a", "holdfast create clinic --profile fast", "", "b", "c");
+        LabGuest guest = new LabGuest(lab);
+        guest.add();
+        guest.write("kept");
+        guest.replicate("a");
+        lab.run("c", "holdfast guest show web | sed /preferred:/d > web.yaml");
+        hosts.cutPower("a", "b");
+        hosts.cutAt("joined as", "c", lab.start("c", TAKEOVER));
+        // Whether that cut came before the notice was served is a matter of chance, so both cases are made by hand.
+        String notices = "/var/lib/holdfast/c/machine/takeover-notices";
+        lab.run("c", "rm -rf " + notices);
+        for (String command : List.of("status", "guest add web.yaml")) {
+            assertThat(lab.start("c", "holdfast " + command).await(3)).contains("Run 'holdfast takeover' again");
+        }
+
+        lab.run(
+                "c",
+                "cd /var/lib/holdfast/c/takeover; install -D notice %s/$(sed -n s/^cluster=//p notice)"
+                        .formatted(notices));
+        hosts.awaitStatus("c", "^c +live");
+        lab.run("c", "holdfast guest add web.yaml");
+        assertThat(lab.start("c", TAKEOVER).await(1)).contains("web: it was added by hand");
+        lab.run("c", "holdfast guest remove web; while holdfast guest show web; do sleep 1; done");
+        lab.run("c", TAKEOVER);
+        assertThat(guest.read()).isEqualTo("kept");
+
+        // A new host serves the notice too, because it may replace c one day.
+        lab.wipe("b");
+        lab.on("b");
+        lab.install(LabMachines.PACKAGE, "b");
+        lab.pair("c", "holdfast invite", "", "b");
+        assertThat(lab.run("b", "cat /var/lib/holdfast/b/machine/takeover-notices/*"))
+                .isEqualTo(lab.run("c", "cat " + notices + "/*"));
+    }
+
     private ClinicGuests clinic(String options) throws Exception {
         new LabDatabase(lab).makeBridges();
         lab.pair("a", "holdfast create clinic " + options, "", "b", "c");

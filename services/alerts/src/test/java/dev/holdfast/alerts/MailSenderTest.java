@@ -151,7 +151,9 @@ class MailSenderTest {
             Thread.startVirtualThread(heard);
 
             Outcome outcome = AlertSender.send(
-                    receivers(plain.getLocalPort(), "host: localhost, user: holdfast, password: s3cret"), Channel.EMAIL, ALERT);
+                    receivers(plain.getLocalPort(), "host: localhost, user: holdfast, password: s3cret"),
+                    Channel.EMAIL,
+                    ALERT);
 
             assertThat(outcome.detail()).contains("STARTTLS is required");
             assertThat(heard.get()).startsWith("EHLO").doesNotContain("AUTH", "MAIL");

@@ -16,6 +16,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,6 +119,22 @@ public record TakeoverNotice(String clusterId, String node, Instant at, String s
     /** The notice of a takeover that this node has begun and not finished. */
     public static Optional<TakeoverNotice> prepared(NodeFolder folder) throws IOException {
         return read(preparedFile(folder));
+    }
+
+    /** That notice, as long as this node does not serve it. */
+    public static Optional<TakeoverNotice> unannounced(NodeFolder folder) throws IOException {
+        return prepared(folder).filter(notice -> Files.notExists(file(folder, notice.clusterId)));
+    }
+
+    /** Gives another node all notices that this one serves, because it may take this one's address one day. */
+    public static void passOn(NodeFolder from, NodeFolder to) throws IOException {
+        String[] clusterIds = folderOf(from).toFile().list();
+        for (String clusterId : Objects.requireNonNullElse(clusterIds, new String[0])) {
+            Optional<TakeoverNotice> notice = stored(from, clusterId);
+            if (notice.isPresent()) {
+                notice.get().store(to);
+            }
+        }
     }
 
     /** Keeps it without serving it: a takeover that is given up must not stop the old hosts. */

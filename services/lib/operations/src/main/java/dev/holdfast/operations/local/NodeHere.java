@@ -9,6 +9,7 @@ import dev.holdfast.cluster.config.Addresses;
 import dev.holdfast.cluster.config.ConfigFile;
 import dev.holdfast.cluster.config.InvalidConfig;
 import dev.holdfast.cluster.config.NodeConfig;
+import dev.holdfast.cluster.config.NodeFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,11 +28,16 @@ public final class NodeHere {
         return in(FOLDERS);
     }
 
-    /** @throws Failure if a node of this machine knows that this cluster was taken over, and so has no log any more */
+    /**
+     * @throws Failure if a node of this machine knows that this cluster was taken over, and so has no log any more; or if the node is
+     *     the new cluster of a takeover that was interrupted, which would look like a cluster without guests
+     */
     public static void requireNotTakenOver(ClusterConfig cluster) {
         for (String node : cluster.nodes()) {
             try {
-                TakeoverNotice.known(new ClusterFolder(FOLDERS).node(node), cluster.clusterId()).ifPresent(notice -> {
+                NodeFolder folder = new ClusterFolder(FOLDERS).node(node);
+                Optional<TakeoverNotice> own = cluster.isAlone() ? TakeoverNotice.unannounced(folder) : Optional.empty();
+                TakeoverNotice.known(folder, cluster.clusterId()).or(() -> own).ifPresent(notice -> {
                     throw Failure.noAnswer(notice.whyDown(node));
                 });
             } catch (IOException unreadable) {

@@ -42,12 +42,16 @@ public record GuestSuccession(OperationContext context, List<GuestSpecChange> gu
         }
     }
 
-    /** Those that the log does not have yet. */
+    /** Those that the log does not have yet with their data. */
     public List<GuestSpecChange> undeclared() {
         ClusterState state = state();
-        return guests.stream()
-                .filter(guest -> !state.guests().containsKey(guest.spec().name()))
-                .toList();
+        return guests.stream().filter(guest -> !isDeclared(state, guest)).toList();
+    }
+
+    /** A guest of that name that a person has added knows nothing of the data. */
+    private static boolean isDeclared(ClusterState state, GuestSpecChange guest) {
+        GuestState known = state.guests().get(guest.spec().name());
+        return known != null && (guest.earlier() == null || known.lastWriter() != null);
     }
 
     /** One that is refused does not hold up the others. The options are those of this attempt, and may mend that. */
@@ -55,6 +59,11 @@ public record GuestSuccession(OperationContext context, List<GuestSpecChange> gu
         List<String> refusals = new ArrayList<>();
         for (GuestSpecChange guest : undeclared()) {
             String name = guest.spec().name();
+            if (state().guests().containsKey(name) && !isDeclared(state(), guest)) {
+                refusals.add(name + ": it was added by hand, without its data. Run 'guest remove " + name
+                        + "', without --delete-data");
+                continue;
+            }
             GuestSpec spec = new AdaptedSpec(guest.spec())
                     .set(options.assignmentsOf(name))
                     .spec();
@@ -64,7 +73,7 @@ public record GuestSuccession(OperationContext context, List<GuestSpecChange> gu
             Operator.Answer answer = context.because(context.why() + "; " + guest.why())
                     .operator()
                     .add(spec, guest.earlier(), false);
-            if (answer.accepted() || state().guests().containsKey(name)) {
+            if (answer.accepted() || isDeclared(state(), guest)) {
                 context.say(name + " goes on with: " + guest.why());
             } else {
                 refusals.add(name + ": " + answer.text());
@@ -72,7 +81,7 @@ public record GuestSuccession(OperationContext context, List<GuestSpecChange> gu
         }
         if (!refusals.isEmpty()) {
             throw Failure.failed("the cluster has refused " + String.join("; ", refusals)
-                    + ". Run 'takeover' again with --set GUEST.KEY=VALUE");
+                    + ". Then run 'takeover' again. To change a key, add --set GUEST.KEY=VALUE");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.holdfast.core.decide.membership.GrowthRule;
 import dev.holdfast.cluster.config.ClusterConfig;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.Ports;
+import dev.holdfast.cluster.takeover.TakeoverNotice;
 import dev.holdfast.core.node.GuestlessVoter;
 import dev.holdfast.core.node.HostInterface;
 import dev.holdfast.core.node.HostNetworks;
@@ -197,6 +198,11 @@ public final class Enrolment {
     private FileBundle takeFolder(String node) throws IOException {
         Path made = folder.node(node).root();
         try {
+            for (String other : config.nodes()) {
+                if (!other.equals(node)) {
+                    TakeoverNotice.passOn(folder.node(other), folder.node(node));
+                }
+            }
             return FileBundle.read(folder.root(), folder.clusterYaml(), made);
         } finally {
             FileBundle.delete(made);
