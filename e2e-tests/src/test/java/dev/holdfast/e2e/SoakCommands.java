@@ -45,7 +45,7 @@ record SoakCommands(TestCluster cluster, SoakGuests guests, RandomFaults faults)
         assertThat(nodes().lab()
                         .start(node, "holdfast takeover --others-are-off")
                         .await(1))
-                .contains("answers", "Nothing was changed");
+                .contains("the old cluster is not gone");
     }
 
     /** No receipt gives a row up here, so the last copy must hold them all. */
