@@ -83,14 +83,19 @@ record SoakCommands(TestCluster cluster, SoakGuests guests, RandomFaults faults)
         GuestState guest = guests.mirrored();
         String name = guest.name();
         cluster.holdfast(0, "guest", "add-disk", name, EXTRA_DISK, "8MiB");
-        guests.awaitProtected();
+        restart(guest);
         takeDiskOut(guest);
         cluster.holdfast(0, "guest", "attach-disk", name, EXTRA_DISK);
         takeDiskOut(guest);
-        cluster.holdfast(0, "guest", "switchover", name, "--cold", "--wait");
-        guests.awaitProtected();
+        restart(guest);
         cluster.holdfast(0, "guest", "delete-disk", name, EXTRA_DISK, "--yes");
         await(guest, "has no unused disk", now -> now.unusedDisks().isEmpty());
+    }
+
+    /** The disks of a mirrored VM change only at its start. */
+    private void restart(GuestState guest) {
+        cluster.holdfast(0, "guest", "switchover", guest.name(), "--cold", "--wait");
+        guests.awaitProtected();
     }
 
     private void takeDiskOut(GuestState guest) {

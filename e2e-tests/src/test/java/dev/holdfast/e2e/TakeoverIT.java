@@ -108,7 +108,7 @@ class TakeoverIT {
         guest.add();
         guest.write("kept");
         guest.replicate("a");
-        lab.write("c", "web.yaml", "name: web\ncommand: [sleep, infinity]\n");
+        lab.write("c", "web.yaml", "name: web\ncommand: [sleep, infinity]\nport: 80\nprobe: {kind: tcp}\n");
         hosts.cutPower("a", "b");
         hosts.cutAt("joined as", "c", lab.start("c", TAKEOVER));
         // Whether that cut came before the notice was served is a matter of chance, so both cases are made by hand.
