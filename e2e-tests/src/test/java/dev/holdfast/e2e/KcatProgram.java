@@ -29,10 +29,15 @@ final class KcatProgram implements AutoCloseable {
 
     /** @param options of {@code security user add} */
     KcatProgram(TestCluster cluster, OutsidePrograms outside, String name, String options) throws IOException {
+        this(cluster, outside, name, add(cluster, name, options));
+    }
+
+    /** @param folder of an account that exists */
+    KcatProgram(TestCluster cluster, OutsidePrograms outside, String name, Path folder) throws IOException {
         this.cluster = cluster;
         this.outside = outside;
         this.name = name;
-        this.folder = add(cluster, name, options);
+        this.folder = folder;
         this.feed = outside.start(kcat("-C -u -q -E -t cluster.feed -o beginning"));
     }
 

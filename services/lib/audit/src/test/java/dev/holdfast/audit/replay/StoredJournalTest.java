@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>0.4, commit 37155f88: the cluster had access control and required a second factor. A mirrored VM was imported and backed
  *       up, migrated live, was stopped and started, and failed over to its mirror. A guest crashed until it was in error, and was
  *       cleared. Another was stopped and removed. A node was in maintenance, and the cluster was disarmed and armed.
+ *   <li>0.5, commit f9b2d479: the cluster had access control, and its guests were applied from a folder. A mirrored VM got a disk and
+ *       lost it, moved twice, and was backed up. A program stopped a guest, which got its last copy. The web server's node was frozen
+ *       and ran on promises, until a person ended them.
  * </ul>
  *
  * <p>If this fails, a rule has changed for inputs that an older release wrote: put the change behind a {@link RulesVersion}.
@@ -32,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredJournalTest {
 
     @ParameterizedTest
-    @CsvSource({"0de7403, 42, V2", "bda7e458, 190, V2", "50a56ebb, 68, V3", "37155f88, 210, V4"})
+    @CsvSource({"0de7403, 42, V2", "bda7e458, 190, V2", "50a56ebb, 68, V3", "37155f88, 210, V4", "f9b2d479, 136, V5"})
     void aJournalOfAnEarlierReleaseReplaysWithoutAMismatch(
             String commit, long decisions, RulesVersion rules, @TempDir Path folder) throws IOException {
         Path file = folder.resolve("stored.journal");
