@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.links.Traffic;
 import dev.holdfast.core.node.Timing;
 import dev.holdfast.core.state.GuestState;
-import dev.holdfast.host.process.NativeCalls;
 import dev.holdfast.operations.local.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +28,11 @@ record SoakCommands(TestCluster cluster, SoakGuests guests, RandomFaults faults)
         return (LabNodes) cluster.machines();
     }
 
-    /** The database's node is frozen, and is given up while the database still serves. */
+    /** The database's node loses the log, and is given up while the database still serves. */
     void endPromises() {
         GuestState guest = guests.plain();
         String node = guest.lastWriter().node();
-        faults.signal(node, NativeCalls.SIGSTOP);
+        faults.outages().cutOff(node, Traffic.KAFKA);
         Waiting.pause(ON_PROMISES);
         cluster.holdfast(0, "fence", "end-promises", node);
         await(guest, "runs elsewhere", now -> !now.lastWriter().node().equals(node));
