@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdfast.core.message.RulesVersion;
-import dev.holdfast.core.state.GuestState;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -57,9 +55,12 @@ class StoredSecureClusterIT {
         try (TestCluster cluster = TestCluster.on(stored.startFromTheMirror(COUNT_OF_0_5), "files")) {
             cluster.keepFromOthers();
             stored.checkGuests(cluster, COUNT_OF_0_5);
-            Map<String, GuestState> guests = cluster.state().orElseThrow().guests();
-            assertThat(guests.get(StoredFolder.VM).unusedDisks()).containsOnlyKeys("extra.raw");
-            assertThat(guests.get("rests").holdersOfNewestData()).containsExactly("a", "b", "c");
+            assertThat(cluster.state().orElseThrow().guests())
+                    .hasEntrySatisfying(
+                            StoredFolder.VM, vm -> assertThat(vm.unusedDisks()).containsOnlyKeys("extra.raw"))
+                    .hasEntrySatisfying(
+                            "rests",
+                            stopped -> assertThat(stopped.holdersOfNewestData()).containsExactly("a", "b", "c"));
             checkTheProgram(cluster, stored);
             cluster.proveSafety();
         }
