@@ -37,11 +37,7 @@ class TakeoverIT {
     @Test
     @Tag("long")
     void theLastHostTakesOverAndTheOldOnesStartNothing() {
-        lab.pair("a", "holdfast create clinic --profile fast", "", "b", "c");
-        LabGuest guest = new LabGuest(lab);
-        guest.add();
-        guest.write("kept");
-        guest.replicate("a");
+        LabGuest guest = replicatedWebServer();
 
         hosts.cutPower("a");
         assertThat(lab.start("c", TAKEOVER).await(1)).contains("node b answers");
@@ -103,11 +99,7 @@ class TakeoverIT {
     @Test
     @Tag("release")
     void anInterruptedTakeoverIsNotTakenForAnEmptyCluster() {
-        lab.pair("a", "holdfast create clinic --profile fast", "", "b", "c");
-        LabGuest guest = new LabGuest(lab);
-        guest.add();
-        guest.write("kept");
-        guest.replicate("a");
+        LabGuest guest = replicatedWebServer();
         lab.write("c", "web.yaml", "name: web\ncommand: [sleep, infinity]\nport: 80\nprobe: {kind: tcp}\n");
         hosts.cutPower("a", "b");
         hosts.cutAt("joined as", "c", lab.start("c", TAKEOVER));
@@ -136,6 +128,15 @@ class TakeoverIT {
         lab.pair("c", "holdfast invite", "", "b");
         assertThat(lab.run("b", "cat /var/lib/holdfast/b/machine/takeover-notices/*"))
                 .isEqualTo(lab.run("c", "cat " + notices + "/*"));
+    }
+
+    private LabGuest replicatedWebServer() {
+        lab.pair("a", "holdfast create clinic --profile fast", "", "b", "c");
+        LabGuest guest = new LabGuest(lab);
+        guest.add();
+        guest.write("kept");
+        guest.replicate("a");
+        return guest;
     }
 
     private ClinicGuests clinic(String options) throws Exception {
