@@ -24,6 +24,8 @@ import dev.holdfast.core.message.Lapsed;
 import dev.holdfast.core.message.ReadinessReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.Timing;
+import dev.holdfast.core.state.Liveness;
+import dev.holdfast.core.state.NodeState;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.GuardStep;
 import dev.holdfast.simulator.invariant.LeaseStep;
@@ -128,7 +130,10 @@ public final class Life extends Services {
         }
         newsFrom = world.log.events.end();
         settings = world.settings();
-        take(new IncarnationInput.LogRead(world.committed().node(machine.name)));
+        NodeState known = world.committed().node(machine.name);
+        // Services that start after a fence find it in the state, where the fault of a false fence cannot put it.
+        boolean isFenced = machine.falselyFenced.contains(known.incarnation());
+        take(new IncarnationInput.LogRead(isFenced ? known.with(Liveness.FENCED) : known));
     }
 
     private void take(IncarnationInput input) {

@@ -3,6 +3,7 @@ package dev.holdfast.simulator.world;
 import dev.holdfast.core.agent.IncarnationRule;
 import dev.holdfast.core.agent.RestartPause;
 import dev.holdfast.core.event.FenceEvent.FenceNode;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.node.PoolHealth;
 import dev.holdfast.simulator.fault.Fault;
 import dev.holdfast.simulator.invariant.PowerStep;
@@ -93,6 +94,7 @@ public final class Machine {
     private long diskHangsUntil;
     long servicesAwayUntil;
     long lateKill;
+    final Set<Incarnation> falselyFenced = new HashSet<>();
     public long agentsHangUntil;
     Trap trap;
     /** How often the place of the trap is passed before. */

@@ -345,10 +345,11 @@ final class Strikes {
         }
     }
 
-    /** Only the node is told. If the decision maker believed a false proof, guests would run twice for a moment. */
+    /** Only the nodes are told. If the decision maker believed a false proof, guests would run twice for a moment. */
     private void fenceFalsely(Planned planned, Machine machine) {
         if (machine.life != null && machine.life.isAtWork()) {
             struck(planned);
+            machine.falselyFenced.add(machine.life.incarnation());
             world.log.write(world.log.events, machine.name,
                     new Published(new NodeFenced(machine.name, machine.life.incarnation(), "a false proof")));
         }

@@ -43,10 +43,10 @@ class CampaignTest {
 
     /**
      * In 231, a node without a vote is the first after an outage. In 1753, one voter hangs and another uses a boot counter twice. In
-     * 1775, a node's services end just after its timing became longer.
+     * 1775, a node's services end just after its timing became longer. In 711, they end before they have read a false fence.
      */
     @ParameterizedTest
-    @CsvSource({"4, 231", "4, 1753", "5, 1775"})
+    @CsvSource({"4, 231", "4, 711", "4, 1753", "5, 1775"})
     void rareCoincidencesInLargerClustersEndWell(int nodes, long seed) {
         Told told = new Told();
 
