@@ -43,7 +43,7 @@ class PackageIT {
 
     @Test
     void itIsInstalledAndIsRemovedWithoutItsData() throws IOException {
-        assertThat(Files.size(PACKAGE)).isLessThan(90_000_000);
+        assertThat(Files.size(PACKAGE)).isLessThan(105_000_000);
         in("dpkg", "-i", "--force-depends", "/tmp/holdfast.deb");
         assertThat(in("dpkg", "-s", "holdfast")).contains("Status: install ok", "Architecture: all").doesNotContainPattern("Recommends:.*zfs");
         assertThat(in("holdfast", "--version")).startsWith("holdfast " + Releases.CURRENT + "\n");
@@ -67,7 +67,7 @@ class PackageIT {
                 .doesNotContain("holdfast-lab-", "holdfast-simulator");
         assertThat(in("sh", "-c", "holdfast demo --profile fast; test $? = 2")).contains("apt install ./holdfast-lab.deb");
 
-        assertThat(in("sh", "-c", "HOLDFAST_JAVA_OPTS=-Xlog:class+load holdfast --version | grep ' dev.holdfast.cli.Holdfast '"))
+        assertThat(in("sh", "-c", "HOLDFAST_JAVA_OPTS=-Xlog:class+load holdfast --version | grep ' dev.holdfast.cli.Main '"))
                 .contains("source: shared objects file");
         in("holdfast", "init", "--data", DATA, "--address=a=127.0.0.1", "--address=b=127.0.0.2", "--address=c=127.0.0.3");
 

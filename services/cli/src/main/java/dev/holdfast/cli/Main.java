@@ -17,13 +17,18 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        System.exit(run(args));
+    }
+
+    /** Returns the exit code. */
+    public static int run(String... args) {
         if (args.length == 1 && (args[0].equals("--version") || args[0].equals("-V"))) {
             System.out.println(String.join(System.lineSeparator(), new Version().getVersion()));
-            return;
+            return 0;
         }
         OptionalInt answered = NodeCaller.ask(List.of(args), System.getenv(), System.out, System.err);
         if (answered.isPresent()) {
-            System.exit(answered.getAsInt());
+            return answered.getAsInt();
         }
         // Before anything logs: what Kafka's clients have to say while a broker is away is not for the user's terminal.
         if (System.getProperty("logback.configurationFile") == null) {
@@ -38,11 +43,10 @@ public final class Main {
         if (args.length > 0 && WITHOUT_LOG.contains(args[0])) {
             Thread.ofPlatform().daemon().name("schemas").start(Main::parseSchemas);
         }
-        int code = Holdfast.commandLineFor(args)
+        return Holdfast.commandLineFor(args)
                 .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8))
                 .execute(args);
-        System.exit(code);
     }
 
     /** That takes a quarter of these commands' time, and another core can do it while they connect to the cluster. */

@@ -1,6 +1,7 @@
 package dev.holdfast.lab.training;
 
 import dev.holdfast.cli.Holdfast;
+import dev.holdfast.cli.Main;
 import dev.holdfast.cluster.config.ClusterFolder;
 import dev.holdfast.cluster.config.MachineIdentity;
 import dev.holdfast.cluster.config.NodeFolder;
@@ -67,6 +68,9 @@ public final class TrainingCluster {
         holdfast("guest", "add", guest.toString());
         Stream.of("status --short", "status", "status -o json", "guest list", "replicas", "events", "--help")
                 .forEach(line -> holdfast(line.split(" ")));
+        // As the launchers begin a command, which a node then runs.
+        Main.run("--version");
+        Main.run("status", "--short", "--data", data.toString());
     }
 
     private void start(String node) throws IOException {
