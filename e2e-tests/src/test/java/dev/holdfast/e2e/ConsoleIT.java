@@ -224,7 +224,7 @@ class ConsoleIT {
         page.use("#row-guest-" + GUEST + " a");
         page.use("a[href*='do=switch-over']");
         page.choose("input[name=choice]");
-        answer("nightshift", "a rehearsal", GUEST + " moves to");
+        answer("nightshift", "a rehearsal", "moving " + GUEST + " to");
         cluster.awaitAnsweringElsewhere(owner);
         assertThat(cluster.holdfast(ExitCode.OK, "events")).containsPattern("nightshift.* Switchover .*a rehearsal");
 

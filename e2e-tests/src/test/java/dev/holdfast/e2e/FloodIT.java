@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -137,17 +138,24 @@ class FloodIT {
     void aReaderWithManyConnectionsAndLargeRequests() throws Exception {
         Mirror mirror = beginLoad();
         List<Admin> readers = new ArrayList<>();
+        // Refused clients that log in again at once would take both cores from the administrator.
+        Map<String, Object> patient = settings("auditor");
+        patient.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 60_000);
         try {
             while (readers.size() < 200) {
-                readers.add(Admin.create(settings("auditor")));
+                readers.add(Admin.create(patient));
+                // A client past the account's limit gets no answer, and would ask for a minute.
                 readers.getLast()
-                        .describeCluster()
+                        .describeCluster(new DescribeClusterOptions().timeoutMs(1000))
                         .clusterId()
                         .toCompletionStage()
                         .exceptionally(_ -> "")
                         .toCompletableFuture()
                         .get();
             }
+            assertThat(cluster.processes().folder().node("a").logs().resolve("node.log"))
+                    .content()
+                    .contains("Closing connections of auditor");
             expectServed("a");
         } finally {
             readers.forEach(reader -> reader.close(Duration.ZERO));

@@ -14,11 +14,14 @@ import dev.holdfast.core.backup.BackupFailure;
 import dev.holdfast.core.backup.BackupOrder;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.message.BackupReport;
+import dev.holdfast.core.promise.HeartbeatNotice;
+import dev.holdfast.core.promise.PromiseTimes;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.GuardMain;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.GuardListener;
 import dev.holdfast.guard.protocol.GuardStatus;
+import dev.holdfast.guard.protocol.PresentIncarnation;
 import dev.holdfast.host.clock.SystemClock;
 import dev.holdfast.host.clock.TimeLeft;
 import dev.holdfast.host.process.SmallJvm;
@@ -38,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
@@ -116,8 +120,7 @@ class NodeWorkTest {
                 Files.isExecutable(Path.of("/usr/bin/bwrap")), "bwrap is missing: apt-get install bubblewrap");
         Process guard = startGuard();
         try (GuardClient heartbeat = GuardClient.connect(folder.run(), "heartbeat", new GuardListener() {})) {
-            TimeLeft lease = new TimeLeft(SystemClock.INSTANCE.read(), Duration.ofMinutes(5));
-            heartbeat.arm(TestGuests.FIRST, lease, Duration.ofSeconds(60)).orThrow();
+            arm(heartbeat);
 
             assertThat(carryOut(BackupOrder.Kind.PROVE, null, made.backup().id()))
                     .isInstanceOf(BackupReport.BackupProven.class);
@@ -127,6 +130,19 @@ class NodeWorkTest {
             guard.getOutputStream().close();
             guard.waitFor();
         }
+    }
+
+    /** One lease outlasts the test. */
+    private static void arm(GuardClient guard) {
+        Duration lease = Duration.ofMinutes(5);
+        Duration wd = Duration.ofSeconds(60);
+        guard.begin(new PresentIncarnation(TestGuests.FIRST, SystemClock.INSTANCE.read(), Map.of()))
+                .orThrow();
+        guard.beforeHeartbeat(
+                        TestGuests.FIRST, new HeartbeatNotice(1, 1, lease, new PromiseTimes(lease, lease, lease, wd)))
+                .orThrow();
+        guard.arm(TestGuests.FIRST, new TimeLeft(SystemClock.INSTANCE.read(), lease), wd)
+                .orThrow();
     }
 
     private Process startGuard() throws IOException, InterruptedException {

@@ -73,7 +73,8 @@ class ZfsReadTest extends OwnerAndTarget {
 
             assertThat(target.promote(2)).isInstanceOf(Promotion.Outcome.Promoted.class);
             assertThat(target.live().resolve("log/wal")).hasContent("first");
-            // The second one renames the dataset that the clone has grown out of.
+            // The second one sets a changed volume aside, and so renames the dataset that the clone has grown out of.
+            Files.writeString(target.live().resolve("file"), "changed");
             assertThat(target.promote(3)).isInstanceOf(Promotion.Outcome.Promoted.class);
 
             assertThat(target.driver.whyUnusable(Store.GUEST)).isEmpty();
