@@ -55,6 +55,14 @@ class CampaignTest {
         assertThat(told.violations).isEmpty();
     }
 
+    /** The log loses the first heartbeats after a reboot, and the node's services then stay away. */
+    @Test
+    void aGuestThatDiedInAnUnrecordedRebootFailsOver() {
+        Simulation.Order order = new Simulation.Order(861, 3, Fault.assumedForPlainGuests(), Parts.REAL, Set.of());
+
+        assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
+    }
+
     /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
     @ParameterizedTest
     @CsvSource({"119, 'planned-work,command'", "771, 'planned-work,command,power-loss,cold-start'"})

@@ -112,7 +112,9 @@ public enum GuestService {
         ServicesState services = PromiseRules.servicesOf(state, node).orElse(ServicesState.RUNNING);
         boolean isOverdue = isSilentFor.test(timeout(services));
         Runner runner = activeRun(guest);
-        ServingRuns serving = servingRuns(state, node).orElse(null);
+        ServingRuns serving = isIdleInALaterBoot(state, node)
+                ? ServingRuns.NONE
+                : servingRuns(state, node).orElse(null);
         if (runner == null || serving != null && !serving.has(runner.epoch())) {
             return whenUnlisted(guest, isOverdue, isLateAndBrief(state, node, serving));
         }
@@ -123,6 +125,18 @@ public enum GuestService {
             return isLateAndBrief(state, node, serving) ? INTERRUPTED : SILENT;
         }
         return isOverdue ? whenOverdue(guest, services, serving != null) : SERVES;
+    }
+
+    /**
+     * Whether the log has lost the heartbeats of a reboot, and the new guard says that no run serves. If one did, the log would have lost
+     * its start too, and could not state what a fence costs.
+     */
+    private static boolean isIdleInALaterBoot(ClusterState state, NodeState node) {
+        return reports(state, node)
+                .anyMatch(heard -> heard.incarnation() != null
+                        && heard.incarnation().boot() > node.incarnation().boot()
+                        && heard.serving() != null
+                        && heard.serving().epochs().isEmpty());
     }
 
     private static GuestService whenUnlisted(GuestState guest, boolean isOverdue, boolean isLateAndBrief) {

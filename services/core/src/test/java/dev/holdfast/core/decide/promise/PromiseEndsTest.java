@@ -302,6 +302,26 @@ class PromiseEndsTest extends SilentNode {
     }
 
     @Test
+    void aGuestFailsOverAfterARebootWhoseHeartbeatsTheLogHasLost() {
+        runOnA("db", null, "b");
+        unrecorded = new Incarnation(cluster.machine("a").incarnation.boot() + 1, 1);
+        notServing.add("db");
+
+        assertEndsAfter(1);
+
+        assertFailsOver("db");
+    }
+
+    @Test
+    void aGuestThatServesIsKeptAfterARestartWhoseHeartbeatsTheLogHasLost() {
+        runOnA("db", Duration.ofSeconds(10), "b");
+        Incarnation recorded = cluster.machine("a").incarnation;
+        unrecorded = new Incarnation(recorded.boot(), recorded.k() + 1);
+
+        assertKept();
+    }
+
+    @Test
     void aWitnessThatDoesNotHearTheGuardStillReportsItsProbes() {
         runOnA("db", null, "b");
         deaf.add("b");

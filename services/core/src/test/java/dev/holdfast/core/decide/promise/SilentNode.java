@@ -16,6 +16,7 @@ import dev.holdfast.core.health.Finding;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.message.RaiseRules;
 import dev.holdfast.core.message.RulesVersion;
+import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.promise.Ask;
 import dev.holdfast.core.promise.GivenPromises;
 import dev.holdfast.core.promise.GuardReport;
@@ -49,6 +50,10 @@ abstract class SilentNode {
     private ServingRuns serving = ServingRuns.NONE;
     private Duration lastPromise = Duration.ZERO;
     boolean isGuardOld;
+
+    /** As which the guard asks, if the log has no heartbeat of it. */
+    @Nullable
+    Incarnation unrecorded;
 
     private static Cluster withRules(Cluster cluster) {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "ann"));
@@ -86,7 +91,7 @@ abstract class SilentNode {
                     clock);
             PromiseTimes times = PromiseTimes.of(Cluster.TIMING);
             Ask ask = new Ask(
-                    cluster.machine("a").incarnation,
+                    unrecorded == null ? cluster.machine("a").incarnation : unrecorded,
                     cluster.world(),
                     times.span(),
                     times.duration(),
