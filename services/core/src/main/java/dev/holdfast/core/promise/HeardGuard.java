@@ -41,6 +41,11 @@ public record HeardGuard(
         return new HeardGuard(promised, unheard, services, incarnation, clock, runs, notAnswering);
     }
 
+    /** Whether its last ask named a later incarnation than that one, which is null for a node that has never joined. */
+    public boolean isNewerThan(Incarnation recorded) {
+        return incarnation != null && recorded != null && incarnation.isNewerThan(recorded);
+    }
+
     public boolean isHeard() {
         return unheard.isZero();
     }

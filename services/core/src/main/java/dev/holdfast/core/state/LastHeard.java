@@ -1,6 +1,7 @@
 package dev.holdfast.core.state;
 
 import dev.holdfast.core.message.Heartbeat;
+import dev.holdfast.core.message.RulesVersion;
 import dev.holdfast.core.promise.HeardGuard;
 import java.time.Duration;
 
@@ -25,7 +26,19 @@ public final class LastHeard {
     }
 
     /**
-     * The same when a newer incarnation joins with that heartbeat. The word of a witness that still promises may be from before a long
+     * Whether {@link #at} may be too early. That is so when the log has lost the heartbeats of a newer incarnation: a witness that has
+     * heard it no longer repeats the last ask of the present one.
+     */
+    public static boolean isForgotten(ClusterState state, NodeState node) {
+        return state.hasRules(RulesVersion.V5)
+                && state.nodes().values().stream()
+                        .filter(witness -> witness.guard() != null)
+                        .map(witness -> witness.guard().heard().get(node.name()))
+                        .anyMatch(guard -> guard != null && guard.isNewerThan(node.incarnation()));
+    }
+
+    /**
+     * Until when they wrote, if a newer incarnation joins with that heartbeat. The word of a witness that still promises may be from before a long
      * stall of the log. Then only that heartbeat bounds the time.
      *
      * @return null if it is unknown, because the node's clock has begun anew too
@@ -35,7 +48,7 @@ public final class LastHeard {
                 .anyMatch(witness -> witness.liveness() != Liveness.FENCED
                         && witness.guard() != null
                         && witness.guard().promises(node.name()));
-        if (!mayHaveRunOn) {
+        if (!mayHaveRunOn && !isForgotten(state, node)) {
             return at(state, node);
         }
         return successor.incarnation().boot() == node.incarnation().boot() ? successor.sentAt() : null;

@@ -28,6 +28,7 @@ import dev.holdfast.core.reason.Reason;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.LastHeard;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.core.state.NodeState;
 import java.time.Duration;
@@ -205,12 +206,13 @@ public final class Fencing implements Stage {
     private static void fence(Turn turn, NodeState node, Rule rule, List<Evidence> evidence, Reason proof, Duration heardUntil) {
         turn.decide(rule, evidence, proof, text -> new NodeEvent.NodeFenced(node.name(), node.incarnation(), text));
         Incarnation fenced = node.incarnation();
+        boolean isEndUnknown = node.isDisarmed() || LastHeard.isForgotten(turn.state(), node);
         discharge(
                 turn,
                 node.name(),
                 rule,
                 runner -> !runner.incarnation().isNewerThan(fenced),
-                runner -> node.isDisarmed() ? null : GuestService.wroteUntil(turn.state(), node, runner, heardUntil),
+                runner -> isEndUnknown ? null : GuestService.wroteUntil(turn.state(), node, runner, heardUntil),
                 Reason.of("incarnation-fenced", "%s/%s is fenced", node.name(), fenced));
     }
 

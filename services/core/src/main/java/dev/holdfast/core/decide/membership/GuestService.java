@@ -112,7 +112,7 @@ public enum GuestService {
         ServicesState services = PromiseRules.servicesOf(state, node).orElse(ServicesState.RUNNING);
         boolean isOverdue = isSilentFor.test(timeout(services));
         Runner runner = activeRun(guest);
-        ServingRuns serving = isIdleInALaterBoot(state, node)
+        ServingRuns serving = isSuperseded(state, node)
                 ? ServingRuns.NONE
                 : servingRuns(state, node).orElse(null);
         if (runner == null || serving != null && !serving.has(runner.epoch())) {
@@ -128,15 +128,13 @@ public enum GuestService {
     }
 
     /**
-     * Whether the log has lost the heartbeats of a reboot, and the new guard says that no run serves. If one did, the log would have lost
-     * its start too, and could not state what a fence costs.
+     * Whether the guard asks as an incarnation whose heartbeats the log has lost, and in which no run has ever served. Nothing of the
+     * recorded incarnation runs then (rule R1).
      */
-    private static boolean isIdleInALaterBoot(ClusterState state, NodeState node) {
+    private static boolean isSuperseded(ClusterState state, NodeState node) {
         return reports(state, node)
-                .anyMatch(heard -> heard.incarnation() != null
-                        && heard.incarnation().boot() > node.incarnation().boot()
-                        && heard.serving() != null
-                        && heard.serving().epochs().isEmpty());
+                .filter(HeardGuard::isHeard)
+                .anyMatch(heard -> heard.isNewerThan(node.incarnation()) && ServingRuns.NONE.equals(heard.serving()));
     }
 
     private static GuestService whenUnlisted(GuestState guest, boolean isOverdue, boolean isLateAndBrief) {

@@ -301,22 +301,40 @@ class PromiseEndsTest extends SilentNode {
         assertKept();
     }
 
-    @Test
-    void aGuestFailsOverAfterARebootWhoseHeartbeatsTheLogHasLost() {
+    @ParameterizedTest
+    @CsvSource({"1, 0", "0, 1"})
+    void aGuestFailsOverIfTheLogHasLostTheHeartbeatsOfANewerIncarnation(int reboots, int restarts) {
         runOnA("db", null, "b");
-        unrecorded = new Incarnation(cluster.machine("a").incarnation.boot() + 1, 1);
-        notServing.add("db");
+        beginUnrecorded(reboots, restarts);
 
         assertEndsAfter(1);
 
         assertFailsOver("db");
+        assertThat(cluster.last(PromoteReplica.class).dataLoss()).isNull();
     }
 
     @Test
-    void aGuestThatServesIsKeptAfterARestartWhoseHeartbeatsTheLogHasLost() {
-        runOnA("db", Duration.ofSeconds(10), "b");
-        Incarnation recorded = cluster.machine("a").incarnation;
-        unrecorded = new Incarnation(recorded.boot(), recorded.k() + 1);
+    void itWaitsForAPersonIfItHasALimitBecauseItsLossIsThenUnknown() {
+        runOnA("db", Duration.ofMinutes(1), "b");
+        pass(200);
+        beginUnrecorded(1, 0);
+
+        assertKept();
+
+        assertThat(findings().getFirst().says()).startsWith("Guest db does not serve on a");
+        assertThat(endByHand(false).answer()).contains("db would wait");
+    }
+
+    @Test
+    void theOldWordOfANewerIncarnationEndsNoGuest() {
+        runOnA("db", null, "b");
+        Incarnation newer = new Incarnation(cluster.machine("a").incarnation.boot() + 1, 1);
+        Ask old = new Ask(newer, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, services, true);
+        guards.put(
+                "b",
+                GivenPromises.NONE.told(
+                        "a", old, ServingRuns.NONE, cluster.world().minusMinutes(1)));
+        deaf.add("b");
 
         assertKept();
     }

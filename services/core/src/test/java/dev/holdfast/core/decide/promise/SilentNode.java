@@ -52,8 +52,7 @@ abstract class SilentNode {
     boolean isGuardOld;
 
     /** As which the guard asks, if the log has no heartbeat of it. */
-    @Nullable
-    Incarnation unrecorded;
+    private @Nullable Incarnation unrecorded;
 
     private static Cluster withRules(Cluster cluster) {
         cluster.read("cluster.settings", RaiseRules.KEY, new RaiseRules(RulesVersion.V5, "ann"));
@@ -70,6 +69,14 @@ abstract class SilentNode {
 
     void runMirroredOnA() {
         cluster = withRules(MirroredCluster.withDisk(MirroredCluster.SMALL, Guests.PATIENT));
+    }
+
+    /** The guests of a end, and its guard asks as a newer incarnation, whose heartbeats the log has lost. */
+    void beginUnrecorded(int reboots, int restarts) {
+        Incarnation recorded = cluster.machine("a").incarnation;
+        unrecorded = new Incarnation(recorded.boot() + reboots, recorded.k() + restarts);
+        cluster.state().guestsOn("a").forEach(guest -> notServing.add(guest.name()));
+        serving = ServingRuns.NONE;
     }
 
     private long epochOf(String guest) {
