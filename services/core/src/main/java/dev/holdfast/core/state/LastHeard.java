@@ -38,8 +38,8 @@ public final class LastHeard {
     }
 
     /**
-     * Until when they wrote, if a newer incarnation joins with that heartbeat. The word of a witness that still promises may be from before a long
-     * stall of the log. Then only that heartbeat bounds the time.
+     * Until when they wrote, if a newer incarnation joins with that heartbeat. The word of a witness that still promises may be from
+     * before a long stall of the log. Then only that heartbeat bounds the time.
      *
      * @return null if it is unknown, because the node's clock has begun anew too
      */
