@@ -49,6 +49,11 @@ final class ServiceHistory {
         return now;
     }
 
+    /** Negative before the repair. */
+    long sinceRepair() {
+        return now - repairedAt;
+    }
+
     /** Whether no fault has struck a repaired machine since a while before that time. */
     boolean isCalmAt(long time) {
         return time - CALM_AFTER > repairedAt;

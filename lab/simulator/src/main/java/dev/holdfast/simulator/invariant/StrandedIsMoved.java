@@ -84,7 +84,7 @@ public final class StrandedIsMoved extends Invariant {
         if (!isOnPromises || guest.supervised().maintenance() != null) {
             return false;
         }
-        if (guest.completeMirror().isPresent() && silence(node) > withDrift(WRITES_WAIT)) {
+        if (guest.completeMirror().isPresent() && witnessedSilence(node) > withDrift(WRITES_WAIT)) {
             return true;
         }
         long silent = Math.min(history.silence(runner), silence(node));
@@ -107,6 +107,11 @@ public final class StrandedIsMoved extends Invariant {
         return history.now() - heartbeatAt.getOrDefault(node.name(), 0L);
     }
 
+    /** Before the repair, the log may have stalled or a witness may have been away, and that time proves nothing. */
+    private long witnessedSilence(NodeState node) {
+        return Math.min(silence(node), history.sinceRepair());
+    }
+
     private void judge(ClusterState state, GuestState guest, NodeState node) {
         require(
                 OnPromises.whyNotServing(state, guest).isPresent(),
@@ -116,7 +121,7 @@ public final class StrandedIsMoved extends Invariant {
                         !other.equals(guest) && (other.mayRunOn(node.name()) || other.hasNewestVolumeOn(node.name())))
                 .toList();
         boolean isDue = canMove(state, guest, node, ANY_LOSS)
-                && (others.isEmpty() || silence(node) > withDrift(BESIDE_SERVING))
+                && (others.isEmpty() || witnessedSilence(node) > withDrift(BESIDE_SERVING))
                 && others.stream().allMatch(other -> canMove(state, other, node, ServiceHistory.MOST_LOSS));
         if (isDue) {
             long since = dueSince.computeIfAbsent(guest.name(), _ -> history.now());

@@ -63,6 +63,14 @@ class CampaignTest {
         assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
     }
 
+    /** The services of two nodes are away, and only those of one return. */
+    @Test
+    void aNodeIsNotOverdueForTheTimeInWhichTheLogStalled() {
+        Simulation.Order order = new Simulation.Order(7965, 3, Fault.assumed(), Parts.REAL, Set.of());
+
+        assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
+    }
+
     /** A guest keeps its node from the one that it requires, and a guest leaves a partner whose replication is paused. */
     @ParameterizedTest
     @CsvSource({"119, 'planned-work,command'", "771, 'planned-work,command,power-loss,cold-start'"})
