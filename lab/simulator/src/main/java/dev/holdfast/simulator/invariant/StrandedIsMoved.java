@@ -120,8 +120,11 @@ public final class StrandedIsMoved extends Invariant {
                 .filter(other ->
                         !other.equals(guest) && (other.mayRunOn(node.name()) || other.hasNewestVolumeOn(node.name())))
                 .toList();
+        boolean isDestination =
+                state.guests().values().stream().anyMatch(other -> node.name().equals(other.destination()));
+        boolean isAlone = others.isEmpty() && !isDestination;
         boolean isDue = canMove(state, guest, node, ANY_LOSS)
-                && (others.isEmpty() || witnessedSilence(node) > withDrift(BESIDE_SERVING))
+                && (isAlone || witnessedSilence(node) > withDrift(BESIDE_SERVING))
                 && others.stream().allMatch(other -> canMove(state, other, node, ServiceHistory.MOST_LOSS));
         if (isDue) {
             long since = dueSince.computeIfAbsent(guest.name(), _ -> history.now());

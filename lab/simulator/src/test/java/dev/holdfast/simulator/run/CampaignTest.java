@@ -63,10 +63,11 @@ class CampaignTest {
         assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
     }
 
-    /** The services of two nodes are away, and only those of one return. */
-    @Test
-    void aNodeIsNotOverdueForTheTimeInWhichTheLogStalled() {
-        Simulation.Order order = new Simulation.Order(7965, 3, Fault.assumed(), Parts.REAL, Set.of());
+    /** With the first seed, the log stalls while the node is silent. With the second, another guest is on its way to that node. */
+    @ParameterizedTest
+    @CsvSource({"7965", "14181"})
+    void theJudgesAllowAsLongAsTheRuleWaitsForASilentNode(long seed) {
+        Simulation.Order order = new Simulation.Order(seed, 3, Fault.assumed(), Parts.REAL, Set.of());
 
         assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
     }
