@@ -25,6 +25,9 @@ public final class StrandedIsMoved extends Invariant {
     /** For the news to travel, and for clocks that run slow. */
     private static final long NOTICED = 10 * SECOND;
 
+    /** So long without any heartbeat is a stall of the log. */
+    private static final long STALL = 5 * SECOND;
+
     private static final Duration BESIDE_SERVING = Duration.ofSeconds(30);
     private static final Duration WRITES_WAIT = Duration.ofSeconds(90);
     private static final Duration ANY_LOSS = Duration.ofDays(365);
@@ -37,6 +40,10 @@ public final class StrandedIsMoved extends Invariant {
     private final Map<String, Long> dueSince = new HashMap<>();
 
     private long judgedAt;
+    private long appendedAt;
+
+    /** The end of the last stall of the log, which may outlast the repair. */
+    private long logMovesSince;
 
     @Override
     public String sentence() {
@@ -55,12 +62,17 @@ public final class StrandedIsMoved extends Invariant {
     @Override
     public void appended(Heartbeat beat, long offset, long sentNanos, long nowNanos) {
         heartbeatAt.put(beat.node(), nowNanos);
+        if (nowNanos - appendedAt > STALL) {
+            logMovesSince = nowNanos;
+            dueSince.clear();
+        }
+        appendedAt = nowNanos;
     }
 
     @Override
     public void committed(List<Input> inputs, ClusterState state, Collection<Run> running) {
         long now = history.now();
-        if (now == judgedAt || !history.isCalmAt(now)) {
+        if (now == judgedAt || !history.isCalmAt(now) || now - appendedAt > STALL || now - logMovesSince < NOTICED) {
             return;
         }
         judgedAt = now;
@@ -107,9 +119,9 @@ public final class StrandedIsMoved extends Invariant {
         return history.now() - heartbeatAt.getOrDefault(node.name(), 0L);
     }
 
-    /** Before the repair, the log may have stalled or a witness may have been away, and that time proves nothing. */
+    /** A stall of the log proves nothing. Nor does the time before the repair, in which a witness may have been away. */
     private long witnessedSilence(NodeState node) {
-        return Math.min(silence(node), history.sinceRepair());
+        return Math.min(silence(node), Math.min(history.sinceRepair(), history.now() - logMovesSince));
     }
 
     private void judge(ClusterState state, GuestState guest, NodeState node) {

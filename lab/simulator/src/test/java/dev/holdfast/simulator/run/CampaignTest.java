@@ -63,9 +63,9 @@ class CampaignTest {
         assertThat(Simulation.run(order, Story.untold()).violation()).isNull();
     }
 
-    /** With the first seed, the log stalls while the node is silent. With the second, another guest is on its way to that node. */
+    /** While the node is silent, the log stalls before the repair or beyond it, or another guest is on its way to that node. */
     @ParameterizedTest
-    @CsvSource({"7965", "14181"})
+    @CsvSource({"7965", "19869", "14181"})
     void theJudgesAllowAsLongAsTheRuleWaitsForASilentNode(long seed) {
         Simulation.Order order = new Simulation.Order(seed, 3, Fault.assumed(), Parts.REAL, Set.of());
 
