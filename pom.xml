@@ -56,12 +56,18 @@
 
     <kafka.version>4.4.0</kafka.version>
     <avro.version>1.12.2</avro.version>
-    <micronaut.version>5.0.2</micronaut.version>
+    <!-- The newest of which every module could be fetched. -->
+    <micronaut.version>5.2.30</micronaut.version>
+    <micronaut-serde.version>3.2.7</micronaut-serde.version>
+    <reactor.version>3.9.1</reactor.version>
     <micrometer.version>1.18.1</micrometer.version>
     <jackson.version>2.23.1</jackson.version>
+    <!-- Micronaut uses the parser of Jackson 3. Kafka and Avro use Jackson 2, and so do we. -->
+    <jackson3.version>3.3.1</jackson3.version>
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <log4j.version>2.26.1</log4j.version>
     <picocli.version>4.7.7</picocli.version>
     <zxing.version>3.6.0</zxing.version>
@@ -72,24 +78,25 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <flink-registry.version>2.3.0</flink-registry.version>
     <jte.version>3.2.5</jte.version>
-    <htmx.version>2.0.10</htmx.version>
+    <!-- The newest WebJar. Version 4 is published by npm only, and the history pages must work in a build without npm. -->
+    <htmx.version>2.0.11</htmx.version>
     <novnc.version>1.7.0</novnc.version>
     <xterm.version>6.0.0</xterm.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <httpclient.version>5.7</httpclient.version>
     <httpcore.version>5.5.1</httpcore.version>
     <!-- The version that CycloneDX is built for. Version 3 has another API. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <greenmail.version>2.1.19</greenmail.version>
     <cyclonedx.version>13.5.0</cyclonedx.version>
-    <axe.version>4.11.1</axe.version>
+    <axe.version>4.14.1</axe.version>
     <junit.version>6.1.3</junit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jazzer.version>0.30.0</jazzer.version>
     <assertj.version>3.27.7</assertj.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <error-prone.version>2.53.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
 
     <!--
@@ -114,13 +121,9 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${slf4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-bom</artifactId><version>${log4j.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency>
-        <groupId>io.micronaut.platform</groupId>
-        <artifactId>micronaut-platform</artifactId>
-        <version>${micronaut.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
+      <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson3.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-core-bom</artifactId><version>${micronaut.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId><version>${project.version}</version></dependency>
@@ -168,7 +171,10 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></dependency>
+      <dependency><groupId>io.micronaut.serde</groupId><artifactId>micronaut-serde-jackson</artifactId><version>${micronaut-serde.version}</version></dependency>
+      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version></dependency>
       <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
@@ -313,7 +319,7 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
@@ -327,27 +333,24 @@
               <arg>-parameters</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-path</arg>
               <arg>-Werror</arg>
-              <!-- For a javac of its own, as with a toolchain: it lives too briefly for the optimising compiler. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0 ${test.jvm}</argLine>
           </configuration>
         </plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <!-- This and the next are run by infra/ci/lint-style, which names the files. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <upToDateChecking><enabled>false</enabled></upToDateChecking>
             <java>
@@ -361,7 +364,7 @@
           <artifactId>maven-checkstyle-plugin</artifactId>
           <version>3.6.0</version>
           <dependencies>
-            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.5.0</version></dependency>
+            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
           </dependencies>
           <configuration>
             <configLocation>infra/lint/checkstyle.xml</configLocation>
@@ -379,7 +382,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -Dsun.net.inetaddr.ttl=0 ${test.jvm}</argLine>
           </configuration>
@@ -392,12 +395,21 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version></configuration>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>Maven must run on a JDK ${maven.compiler.release} or newer: set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -10,7 +10,7 @@
 
   <properties>
     <!-- The newest whose file sink could be fetched. That sink needs the clients of its own version. -->
-    <connect.version>4.3.1</connect.version>
+    <connect.version>4.3.2</connect.version>
   </properties>
 
   <dependencies>

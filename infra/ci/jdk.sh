@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sets JAVA_HOME to a JDK 25. On another JDK, Maven starts a compiler of its own for each module, which takes longer.
+# Sets JAVA_HOME to a JDK 25.
 for javac in /usr/lib/jvm/*-25-*/bin/javac; do
   [ ! -x "$javac" ] || export JAVA_HOME=${javac%/bin/javac}
 done

@@ -15,9 +15,6 @@
   <properties>
     <jdeb.skip>false</jdeb.skip>
     <archive.skip>${jdeb.skip}</archive.skip>
-    <!-- Of the toolchain. -->
-    <java>java</java>
-    <jlink>jlink</jlink>
     <runtime>${project.build.directory}/runtime</runtime>
     <laboratory>holdfast-lab-*,holdfast-simulator-*</laboratory>
     <doc>/usr/share/doc/holdfast</doc>
@@ -46,7 +43,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${archive.skip}</skip>
-              <executable>${java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-cp</argument>
                 <argument>${project.basedir}/../../services/cli/target/lib/*</argument>
@@ -61,7 +58,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${jdeb.skip}</skip>
-              <executable>${java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-Dholdfast.home=/usr/lib/holdfast</argument>
@@ -78,7 +75,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${jdeb.skip}</skip>
-              <executable>${java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
@@ -207,12 +204,6 @@
 
   <profiles>
     <profile>
-      <!-- Maven itself runs on the right JDK, and selects no toolchain. -->
-      <id>own-jdk</id>
-      <activation><jdk>25</jdk></activation>
-      <properties><java>${java.home}/bin/java</java><jlink>${java.home}/bin/jlink</jlink></properties>
-    </profile>
-    <profile>
       <!-- The same package with a Java runtime in it. -->
       <id>amd64</id>
       <activation><os><name>linux</name><arch>amd64</arch></os></activation>
@@ -244,7 +235,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${jdeb.skip}</skip>
-                  <executable>${jlink}</executable>
+                  <executable>${java.home}/bin/jlink</executable>
                   <arguments>
                     <argument>-J-XX:+UseSerialGC</argument>
                     <argument>--add-modules=java.se,jdk.unsupported,jdk.httpserver,jdk.jfr,jdk.management,jdk.net</argument>

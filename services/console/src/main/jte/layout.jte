@@ -17,7 +17,7 @@
 <link rel="stylesheet" href="/assets/act.css">
 <link rel="stylesheet" href="/assets/hosts.css">
 @if(frame.visitor() != null)
-<script defer src="/webjars/htmx.org/2.0.10/dist/htmx.min.js"></script>
+<script defer src="/webjars/htmx.org/2.0.11/dist/htmx.min.js"></script>
 <script defer src="/assets/console.js"></script>
 <script defer src="/assets/history.js"></script>
 <script defer src="/assets/name.js"></script>

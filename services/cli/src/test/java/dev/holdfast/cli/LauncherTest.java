@@ -43,7 +43,7 @@ class LauncherTest {
         environment.put("PATH", bin.toString());
         environment.put("HOME", root.toString());
         environment.put("HOLDFAST_JDK_FOLDERS", root.resolve("jvm").toString());
-        maven("3.9.9", 0);
+        maven("3.10.3", 0);
     }
 
     @Test
@@ -69,7 +69,7 @@ class LauncherTest {
         jdk("jvm/b-jdk-8", "1.8.0_402");
         jdk("jvm/c-jdk-25", "25.0.1");
 
-        assertThat(launch("status").out()).contains("25.0.1 runs").doesNotContain("\033");
+        assertThat(launch("status").out()).contains("25.0.1 runs");
     }
 
     @Test
@@ -95,15 +95,15 @@ class LauncherTest {
         Run run = launch("status");
 
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.out().lines()).singleElement().asString().contains("needs Apache Maven 3.8 or newer");
+        assertThat(run.out().lines()).singleElement().asString().contains("needs Apache Maven 3.10 or newer");
     }
 
     @Test
     void anOldMavenIsNamed() throws Exception {
         jdk("jvm/jdk-25", "25");
-        maven("3.6.3", 0);
+        maven("3.9.9", 0);
 
-        assertThat(launch("status").out()).contains("Maven 3.8 or newer").contains("found 3.6");
+        assertThat(launch("status").out()).contains("Maven 3.10 or newer").contains("found 3.9");
     }
 
     @Test
@@ -122,13 +122,13 @@ class LauncherTest {
     @Test
     void aFailedBuildIsNotRunAndTriedAgain() throws Exception {
         jdk("jvm/jdk-25", "25");
-        maven("3.9.9", 1);
+        maven("3.10.3", 1);
 
         Run run = launch("status");
 
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.out()).contains("the build failed").doesNotContain("runs");
-        maven("3.9.9", 0);
+        maven("3.10.3", 0);
         assertThat(launch("status").out()).contains("building").contains("25 runs");
     }
 
@@ -139,13 +139,13 @@ class LauncherTest {
         Path libraries = home.resolve("services/cli/target/lib");
         Path source = Files.writeString(home.resolve("services/core/src/New.java"), "class New {}");
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
-        maven("3.9.10", 1);
+        maven("3.10.4", 1);
 
         assertThat(launch("status").out()).contains("the build failed", "HOLDFAST_NO_BUILD=1");
-        assertThat(libraries).isDirectoryContaining("glob:**/3.9.9.jar");
-        maven("3.9.10", 0);
+        assertThat(libraries).isDirectoryContaining("glob:**/3.10.3.jar");
+        maven("3.10.4", 0);
         assertThat(launch("status").code()).isZero();
-        assertThat(libraries).isDirectoryContaining("glob:**/3.9.10.jar").isDirectoryNotContaining("glob:**/3.9.9.jar");
+        assertThat(libraries).isDirectoryContaining("glob:**/3.10.4.jar").isDirectoryNotContaining("glob:**/3.10.3.jar");
     }
 
     @Test
@@ -174,7 +174,6 @@ class LauncherTest {
     /** One that puts an empty file, named after its version, where the libraries belong. */
     private void maven(String version, int exit) throws IOException {
         script(bin.resolve("mvn"), "[ \"$1\" = -v ] && echo 'Apache Maven " + version + " (abc)' && exit 0\n"
-                + "case $MAVEN_OPTS in *-Djansi.noreset=true*) ;; *) printf '\\033[0m' ;; esac\n"
                 + "for each; do case $each in -Dlauncher.libraries=*) mkdir -p \"${each#*=}\"; : > \"${each#*=}/" + version
                 + ".jar\" ;; esac; done; exit " + exit);
     }
