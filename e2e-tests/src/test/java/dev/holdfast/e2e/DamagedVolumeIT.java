@@ -72,7 +72,11 @@ class DamagedVolumeIT {
         cluster.holdfast(ExitCode.OK, "guest", "set", NAME, "maxDataLoss=1h");
         cluster.awaitReplicated();
         cluster.holdfast(ExitCode.OK, "guest", "stop", NAME);
-        await("it has stopped", guest -> guest.runners().isEmpty());
+        // A last copy that meets the folder half emptied takes that for a person's change.
+        await(
+                "its last copy is on another node",
+                guest ->
+                        guest.runners().isEmpty() && guest.holdersOfNewestData().size() > 1);
         FileTree.children(live).forEach(FileTree::discard);
 
         cluster.holdfast("guest", "start", NAME);

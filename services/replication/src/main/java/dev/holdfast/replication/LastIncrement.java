@@ -18,6 +18,7 @@ import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -86,16 +87,22 @@ final class LastIncrement {
         }
         try {
             MachineSpec machine = known.spec().machine();
-            new ExpectedContent(driver, order.storageName())
-                    .require(MachineFiles.of(machine).all(), !known.replicas().isEmpty());
+            ExpectedContent expected = new ExpectedContent(driver, order.storageName());
+            List<String> files = MachineFiles.of(machine).all();
+            // Before the check, so that a loss cannot fall between the two.
+            Pause pause = expected.whileNothingIsLost(files);
+            expected.require(files, !known.replicas().isEmpty());
             if (machine != null && !known.replicas().isEmpty()) {
-                new ExpectedContent(driver, order.storageName()).requireNoShorter(machine);
+                expected.requireNoShorter(machine);
             }
             if (known.isAtRest()) {
                 requireNoOlderThanItsCopies(order.storageName(), known);
             }
-            switch (take(order, machine != null, isOvertaken)) {
-                case SnapshotOutcome.Dropped dropped -> notTaken(order, dropped.detail());
+            switch (take(order, machine != null, pause, isOvertaken)) {
+                case SnapshotOutcome.Dropped dropped -> {
+                    expected.require(files, !known.replicas().isEmpty());
+                    notTaken(order, dropped.detail());
+                }
                 case SnapshotOutcome.Taken taken when mayRun.getAsBoolean() ->
                     notTaken(order, "it was started meanwhile");
                 // Whoever moves a guest is to lose nothing by it: it stays with the files that no copy holds.
@@ -120,10 +127,10 @@ final class LastIncrement {
         }
     }
 
-    private SnapshotOutcome take(ReplicateFinal order, boolean machine, BooleanSupplier isOvertaken) throws IOException {
+    private SnapshotOutcome take(ReplicateFinal order, boolean machine, Pause pause, BooleanSupplier isOvertaken) throws IOException {
         long sequence = driver.nextSequence(order.storageName(), order.epoch());
         return driver.snapshot(new SnapshotRequest(
-                order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, Pause.NOT_RUNNING, ANY_TIME,
+                order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, pause, ANY_TIME,
                 machine && !driver.isAtomic() ? new StoppedMachine() : null, (_, _) -> giveWay(isOvertaken)));
     }
 

@@ -17,6 +17,7 @@ import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.replication.transfer.Progress;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Steps;
@@ -153,6 +154,21 @@ class LastIncrementTest {
         Path row = Files.writeString(store.live().resolve("row"), "acknowledged");
         store.snapshot(4, 7);
         Files.delete(row);
+
+        carryOut(4, start(4));
+
+        refusedWith("is empty, but its newest snapshot has files");
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
+    /** An empty snapshot would become the newest, so the next start would take the empty volume for sound. */
+    @Test
+    void aVolumeThatLosesItsFilesDuringTheSnapshotGetsNone() throws Exception {
+        List<Path> doomed = new ArrayList<>();
+        open(DirectoryDriver.open(folder.resolve("emptied"), _ -> doomed.forEach(FileTree::discard), () -> true));
+        Path row = Files.writeString(store.live().resolve("row"), "acknowledged");
+        store.snapshot(4, 7);
+        doomed.add(row);
 
         carryOut(4, start(4));
 

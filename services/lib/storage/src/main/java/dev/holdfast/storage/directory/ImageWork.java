@@ -98,7 +98,7 @@ final class ImageWork {
                 .flatMap(manifest -> manifest.images().stream())
                 .map(Image::path)
                 .collect(Collectors.toSet());
-        if (machine == null && (request.pause() != Pause.NOT_RUNNING || before.isEmpty())) {
+        if (machine == null && (!(request.pause() instanceof Pause.NotRunning) || before.isEmpty())) {
             return;
         }
         Instant begun = Instant.now();

@@ -7,6 +7,7 @@ import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.Durable;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.storage.volume.LiveOrigin;
+import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.ReadableSnapshot;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
@@ -36,12 +37,7 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
     public void require(List<String> files, boolean isCopied) throws IOException {
         FolderCheck live = new FolderCheck(driver.livePath(guest));
         boolean isEmpty = live.isEmpty();
-        List<String> lacking = new ArrayList<>();
-        for (String file : files) {
-            if (!SnapshotContent.hasData(live, file)) {
-                lacking.add(file);
-            }
-        }
+        List<String> lacking = lacking(live, files);
         if (!isEmpty && lacking.isEmpty()) {
             return;
         }
@@ -59,6 +55,27 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
                         live.folder().resolve(file) + fault(live, file) + but + (newest.isPresent() ? "holds it" : ""));
             }
         }
+    }
+
+    /**
+     * For a snapshot of the stopped guest. It is dropped if the volume becomes empty or loses one of the files from now on, because
+     * as the newest snapshot it would hide that loss from {@link #require}.
+     */
+    public Pause whileNothingIsLost(List<String> files) throws IOException {
+        FolderCheck live = new FolderCheck(driver.livePath(guest));
+        boolean wasEmpty = live.isEmpty();
+        List<String> lacked = lacking(live, files);
+        return new Pause.NotRunning(() -> (wasEmpty || !live.isEmpty()) && lacked.containsAll(lacking(live, files)));
+    }
+
+    private static List<String> lacking(FolderCheck live, List<String> files) throws IOException {
+        List<String> lacking = new ArrayList<>();
+        for (String file : files) {
+            if (!SnapshotContent.hasData(live, file)) {
+                lacking.add(file);
+            }
+        }
+        return lacking;
     }
 
     /** Whether the newest snapshot holds that file. */

@@ -8,7 +8,22 @@ import java.time.Duration;
 public interface Pause {
 
     /** A guest that does not run needs no pause. */
-    Pause NOT_RUNNING = atMost -> () -> true;
+    Pause NOT_RUNNING = new NotRunning(() -> true);
+
+    /** @param afterReading says whether what was read is to be kept */
+    record NotRunning(Held afterReading) implements Pause {
+
+        @Override
+        public Held hold(Duration atMost) {
+            return afterReading;
+        }
+
+        @Override
+        public Held hold(Duration atMost, Moment moment) throws IOException {
+            moment.wantsStandStill();
+            return afterReading;
+        }
+    }
 
     /**
      * Called right before {@link #hold}, for what has to be done while the guest still runs; what it takes is no part of
