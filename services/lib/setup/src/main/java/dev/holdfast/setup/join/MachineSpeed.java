@@ -27,7 +27,7 @@ public record MachineSpeed(double cores, Duration fsync) {
     private static final Duration MEASURE = Duration.ofSeconds(1);
 
     private static final int NUMBERS = 10_000;
-    /** What a core of the host of the benchmarks sorts in a second while the other one is busy. */
+    /** What a core of a virtual Xeon sorts in a second while the other one is busy. */
     private static final double SORTS_OF_A_CORE = 600;
 
     /** Takes about two seconds. The folder is on the disk of the log. */
