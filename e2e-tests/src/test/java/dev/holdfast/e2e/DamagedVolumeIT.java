@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FileTree;
+import dev.holdfast.host.process.Command;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -20,17 +22,16 @@ import org.junit.jupiter.api.Test;
 class DamagedVolumeIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final String NAME = "damaged";
 
     private TestCluster cluster;
 
     @Test
     void theGuestGoesOnFromAReplicaAndWhatComesBackIsABranch() throws IOException {
-        try (TestCluster started = TestCluster.withDatabase(NAME, Duration.ofSeconds(2))) {
+        try (TestCluster started = TestCluster.withDatabase("damaged", Duration.ofSeconds(2))) {
             cluster = started;
             String first = cluster.owner();
             Files.writeString(live(first).resolve("marker"), "replicated");
-            cluster.holdfast(ExitCode.OK, "replicate", "now", NAME);
+            cluster.holdfast(ExitCode.OK, "replicate", "now", cluster.database());
 
             goesAwayUnderItsGuest(first);
             await(
@@ -45,9 +46,79 @@ class DamagedVolumeIT {
         }
     }
 
+    @Test
+    @Tag("release")
+    void aReplacedFolderIsNotCopiedAfterTheNodeIsReloaded() throws IOException {
+        try (TestCluster started = TestCluster.withDatabase("replaced", Duration.ofSeconds(2))) {
+            cluster = started;
+            String node = cluster.owner();
+            Path live = live(node);
+            Files.writeString(live.resolve("marker"), "replicated");
+            cluster.holdfast(ExitCode.OK, "replicate", "now", cluster.database());
+            cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
+            Files.move(live, live.resolveSibling("x"));
+            Files.createDirectory(live);
+            await("the volume is found replaced", guest -> guest.isDamagedOn(node));
+
+            cluster.holdfast(ExitCode.OK, "node", "reload", node);
+            cluster.awaitCalmNodes();
+
+            assertThat(cluster.holdfast("replicate", "now", cluster.database()).text())
+                    .contains("was replaced or unmounted");
+            cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=1h");
+            cluster.awaitAnsweringElsewhere(node);
+            assertThat(live(cluster.owner()).resolve("marker")).hasContent("replicated");
+            cluster.proveSafety();
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void aGuestThatMustLeaveAVolumeThatWentBackGoesOnFromItsReplica() throws IOException {
+        try (TestCluster started = TestCluster.withDatabase("went-back", Duration.ofHours(1))) {
+            cluster = started;
+            String node = cluster.owner();
+            Path volume = live(node).getParent();
+            Path image = cluster.folder().resolve("image");
+            stopWithLastCopy();
+            assertThat(Command.of(List.of("cp", "-a", volume.toString(), image.toString()))
+                            .run()
+                            .succeeded())
+                    .isTrue();
+            long epoch = cluster.epoch();
+            cluster.holdfast(ExitCode.OK, "guest", "start", cluster.database());
+            cluster.awaitAnsweringAgain(epoch);
+            Files.writeString(live(node).resolve("marker"), "newer than the image");
+            stopWithLastCopy();
+            cluster.kill(node);
+            FileTree.discard(volume);
+            Files.move(image, volume);
+            cluster.start(node);
+            cluster.awaitCalmNodes();
+
+            cluster.holdfast("node", "maintenance", "on", node);
+            cluster.holdfast("guest", "start", cluster.database());
+
+            cluster.awaitAnsweringElsewhere(node);
+            assertThat(live(cluster.owner()).resolve("marker")).hasContent("newer than the image");
+            assertThat(cluster.holdfast(ExitCode.OK, "events", "--guest", cluster.database()))
+                    .contains("went back");
+            cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", node);
+            cluster.proveSafety();
+        }
+    }
+
+    private void stopWithLastCopy() {
+        cluster.holdfast(ExitCode.OK, "guest", "stop", cluster.database());
+        await(
+                "its last copy is on another node",
+                guest ->
+                        guest.runners().isEmpty() && guest.holdersOfNewestData().size() > 1);
+    }
+
     private void goesAwayUnderItsGuest(String node) throws IOException {
         Path live = live(node);
-        cluster.holdfast(ExitCode.OK, "guest", "set", NAME, "maxDataLoss=0s");
+        cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
 
         Path away = Files.move(live, live.resolveSibling("x"));
         Files.writeString(away.resolve("late"), "never replicated");
@@ -60,35 +131,32 @@ class DamagedVolumeIT {
                         && guest.waiting().reason().contains("accept the loss"));
         assertThat(cluster.holdfast("status").text()).contains(live.toString());
 
-        cluster.holdfast(ExitCode.OK, "guest", "accept-loss", NAME);
+        cluster.holdfast(ExitCode.OK, "guest", "accept-loss", cluster.database());
         cluster.awaitAnsweringElsewhere(node);
-        assertThat(cluster.holdfast(ExitCode.OK, "events", "--guest", NAME)).contains(live.toString());
+        assertThat(cluster.holdfast(ExitCode.OK, "events", "--guest", cluster.database()))
+                .contains(live.toString());
         await("the log gives that volume up", guest -> !guest.liveCopies().contains(node));
         Files.move(away, live);
     }
 
     private void comesUpEmpty(String node) throws IOException {
         Path live = live(node);
-        cluster.holdfast(ExitCode.OK, "guest", "set", NAME, "maxDataLoss=1h");
+        cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=1h");
         cluster.awaitReplicated();
-        cluster.holdfast(ExitCode.OK, "guest", "stop", NAME);
         // A last copy that meets the folder half emptied takes that for a person's change.
-        await(
-                "its last copy is on another node",
-                guest ->
-                        guest.runners().isEmpty() && guest.holdersOfNewestData().size() > 1);
+        stopWithLastCopy();
         FileTree.children(live).forEach(FileTree::discard);
 
-        cluster.holdfast("guest", "start", NAME);
+        cluster.holdfast("guest", "start", cluster.database());
 
         cluster.awaitAnsweringElsewhere(node);
         assertThat(live(cluster.owner()).resolve("marker")).hasContent("replicated");
-        assertThat(cluster.holdfast(ExitCode.OK, "events", "--guest", NAME))
+        assertThat(cluster.holdfast(ExitCode.OK, "events", "--guest", cluster.database()))
                 .contains(live + " is empty, but its newest snapshot has files");
     }
 
     private Path live(String node) throws IOException {
-        return cluster.machines().data().toRealPath().resolve(node + "/volumes/" + NAME + "/live");
+        return cluster.machines().data().toRealPath().resolve(node + "/volumes/" + cluster.database() + "/live");
     }
 
     private void await(String what, Predicate<GuestState> condition) {

@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.InvalidGuestSpec;
 import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.StartOrder;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.host.lookup.Lack;
 import dev.holdfast.host.process.ProcessIdentity;
 import dev.holdfast.recovery.facts.GuestVolumes.Problem;
@@ -110,6 +111,7 @@ final class GuestLaunch {
         if (order.spec().machine() != null) {
             node.volumes().machineStarts(order.spec().storageName());
         }
+        new FolderNote(node.run(), order.guest(), order.epoch()).clear();
         switch (guard.start(start)) {
             case Answer.Given<ProcessIdentity> given -> {
                 return Optional.of(given.value());

@@ -8,6 +8,7 @@ import dev.holdfast.core.state.Replication;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.host.file.FolderInUse;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.host.process.Deadline;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.qemu.command.RunningDrives;
@@ -84,7 +85,7 @@ final class RunWatch implements AutoCloseable {
         this.clock = clock;
         this.reports = reports;
         this.live = node.volumes().live(start.spec().storageName());
-        this.folder = new FolderInUse(live);
+        this.folder = new FolderInUse(live, new FolderNote(node.run(), start.guest(), start.epoch()));
         this.firmware = MachineFiles.of(start.spec().machine()).firmware();
         this.thread = Thread.ofPlatform()
                 .name("volume-watch-" + start.guest())

@@ -92,6 +92,31 @@ class VolumeWatchTest {
     }
 
     @Test
+    void theNextProcessOfTheNodeFindsTheFolderReplacedToo() throws IOException {
+        givenARunOf(PROGRAM);
+        Files.move(live, folder.resolve("x"));
+        Files.createDirectory(live);
+
+        givenARunOf(PROGRAM);
+        look(1);
+
+        assertThat(reports).singleElement().asString().contains("was replaced or unmounted");
+    }
+
+    @Test
+    void aLaterRunMayUseAnotherFolder() throws IOException {
+        givenARunOf(PROGRAM);
+        Files.move(live, folder.resolve("x"));
+        Files.createDirectory(live);
+
+        StartGuest later = new StartGuest("db", 2, "b", CheckedNode.NOW, false, spec);
+        watch = new RunWatch(later, node, program, new ReturnPace(), () -> now, reports::add);
+        look(3);
+
+        assertThat(reports).isEmpty();
+    }
+
+    @Test
     void aProgramMayEmptyItsFolder() throws IOException {
         givenARunOf(PROGRAM);
         Files.delete(live.resolve("system.raw"));

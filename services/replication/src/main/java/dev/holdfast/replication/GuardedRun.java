@@ -10,6 +10,7 @@ import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.client.GuardClient;
 import dev.holdfast.guard.client.PauseLog;
 import dev.holdfast.guard.protocol.GuestView;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.host.process.ShortCommand;
 import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.storage.volume.Pause;
@@ -74,6 +75,11 @@ final class GuardedRun implements OwnedProcess {
 
     private boolean isThisRun(GuestView view) {
         return view.guest().equals(start.guest()) && view.epoch() == start.epoch();
+    }
+
+    @Override
+    public FolderNote folderNote() {
+        return new FolderNote(guard.runFolder(), start.guest(), start.epoch());
     }
 
     @Override

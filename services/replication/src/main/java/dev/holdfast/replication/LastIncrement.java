@@ -10,6 +10,7 @@ import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.storage.promotion.ExpectedContent;
+import dev.holdfast.storage.promotion.LiveVolumeAge;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
@@ -18,7 +19,7 @@ import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -88,20 +89,19 @@ final class LastIncrement {
         try {
             MachineSpec machine = known.spec().machine();
             ExpectedContent expected = new ExpectedContent(driver, order.storageName());
-            List<String> files = MachineFiles.of(machine).all();
             // Before the check, so that a loss cannot fall between the two.
-            Pause pause = expected.whileNothingIsLost(files);
-            expected.require(files, !known.replicas().isEmpty());
-            if (machine != null && !known.replicas().isEmpty()) {
-                expected.requireNoShorter(machine);
-            }
+            Pause pause = expected.whileNothingIsLost(MachineFiles.of(machine).all());
+            requireWhole(expected, known);
             if (known.isAtRest()) {
                 requireNoOlderThanItsCopies(order.storageName(), known);
+            } else {
+                requireFitToStart(order.storageName(), known);
             }
             switch (take(order, machine != null, pause, isOvertaken)) {
                 case SnapshotOutcome.Dropped dropped -> {
-                    expected.require(files, !known.replicas().isEmpty());
-                    notTaken(order, dropped.detail());
+                    requireWhole(expected, known);
+                    boolean hasChanged = dropped.reason() == SnapshotOutcome.Reason.PAUSE_BROKEN;
+                    notTaken(order, hasChanged ? "files were deleted or replaced while it was read" : dropped.detail());
                 }
                 case SnapshotOutcome.Taken taken when mayRun.getAsBoolean() ->
                     notTaken(order, "it was started meanwhile");
@@ -114,6 +114,26 @@ final class LastIncrement {
             failed(order, GuestReport.StartFailed.DAMAGED_VOLUME + damage.getMessage(), 1);
         } catch (IOException | CancellationException unreadable) {
             notTaken(order, unreadable.getMessage());
+        }
+    }
+
+    private static void requireWhole(ExpectedContent expected, GuestState known) throws IOException {
+        MachineSpec machine = known.spec().machine();
+        boolean isCopied = !known.replicas().isEmpty();
+        expected.require(MachineFiles.of(machine).all(), isCopied);
+        if (machine != null && isCopied) {
+            expected.requireNoShorter(machine);
+        }
+    }
+
+    /** A guest that moves is not started here first. As damage, an older volume lets it go on from the newer replica. */
+    private void requireFitToStart(String volume, GuestState known) throws IOException {
+        Optional<Snapshot> copy = known.replicas().entrySet().stream()
+                .filter(replica -> !replica.getKey().equals(owner.node()))
+                .map(Map.Entry::getValue)
+                .max(Snapshot.NEWEST_LAST);
+        if (copy.isPresent() && new LiveVolumeAge(driver, volume).isOlderThan(copy.get())) {
+            throw new Damage(driver.livePath(volume) + " went back, and is older than a replica");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.replication;
 
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.RunningDisks;
 import java.io.IOException;
@@ -17,6 +18,9 @@ interface OwnedProcess {
     }
 
     State state();
+
+    /** Which folder they use. */
+    FolderNote folderNote();
 
     /** They run, and their replication begins: undoes what an unfinished snapshot left. Returns at once. */
     default void takeUp() {}

@@ -64,7 +64,7 @@ final class SnapshotTaker {
         this.clock = clock;
         this.reports = reports;
         this.volume = start.spec().storageName();
-        this.folder = new FolderInUse(driver.livePath(volume));
+        this.folder = new FolderInUse(driver.livePath(volume), process.folderNote());
     }
 
     /** To be called once, when the guest is first seen running. */

@@ -8,6 +8,7 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.VolumeDriver;
@@ -48,11 +49,16 @@ class AtomicSnapshotTest {
         }
     }
 
-    private static OwnedProcess running(BlockingQueue<String> done) {
+    private OwnedProcess running(BlockingQueue<String> done) {
         return new OwnedProcess() {
             @Override
             public State state() {
                 return State.RUN;
+            }
+
+            @Override
+            public FolderNote folderNote() {
+                return new FolderNote(folder, Store.GUEST, 1);
             }
 
             @Override

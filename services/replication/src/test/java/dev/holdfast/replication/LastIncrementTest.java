@@ -10,6 +10,7 @@ import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineSpec;
 import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.RequestedState;
+import dev.holdfast.core.message.GuestReport;
 import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
@@ -176,6 +177,22 @@ class LastIncrementTest {
         assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
     }
 
+    /** The deletion may go on. The next start would then find an empty volume, and promote the remnant as if nothing was lost. */
+    @Test
+    void aVolumeThatLosesSomeOfItsFilesDuringTheSnapshotGetsNone() throws Exception {
+        List<Path> doomed = new ArrayList<>();
+        open(DirectoryDriver.open(folder.resolve("emptied"), _ -> doomed.forEach(FileTree::discard), () -> true));
+        Files.writeString(store.live().resolve("index"), "stays");
+        Path row = Files.writeString(store.live().resolve("row"), "acknowledged");
+        store.snapshot(4, 7);
+        doomed.add(row);
+
+        carryOut(4, start(4));
+
+        refusedWith("files were deleted or replaced while it was read");
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
     @Test
     void nothingIsHandedOverWhileItIsUnknownWhatTheVolumeShouldHold() throws Exception {
         carryOut(4, null, null);
@@ -197,6 +214,33 @@ class LastIncrementTest {
 
         refusedWith("it is older than a replica");
         assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
+    @Test
+    void aGuestThatMovesDoesNotTakeAVolumeAlongThatWentBack() throws Exception {
+        store.snapshot(4, 7);
+
+        carryOut(4, null, movingWithReplicaOf(8));
+
+        refusedWith(GuestReport.StartFailed.DAMAGED_VOLUME + store.live() + " went back, and is older than a replica");
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
+    @Test
+    void aGuestMovesWhenItsReplicaIsAsNewAsItsNewestSnapshot() throws Exception {
+        store.snapshot(4, 7);
+
+        carryOut(4, null, movingWithReplicaOf(7));
+
+        assertThat(sent).singleElement().satisfies(last -> assertThat(last.sequence()).isEqualTo(8));
+    }
+
+    private static GuestState movingWithReplicaOf(long sequence) {
+        return GuestState.declared(start(4).spec()).edited(edit -> {
+            edit.requested = RequestedState.STARTED;
+            edit.lastWriter = new LastWriter("a", NOW, 4, null, true);
+            edit.replicas = Map.of("b", new Snapshot("replica", 4, sequence, Duration.ZERO, "a", NOW));
+        });
     }
 
     private void refusedWith(String reason) {

@@ -11,6 +11,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.ReplicationFailed;
 import dev.holdfast.core.message.ReplicaReport.SnapshotDropped;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
 import java.io.IOException;
@@ -51,6 +52,10 @@ class OwnedGuestTest {
     void begin() throws IOException {
         store = Store.open(folder.resolve("a"));
         store.driver.create(Store.GUEST);
+        takeUpRun();
+    }
+
+    private void takeUpRun() {
         SnapshotSender sender = (name, snapshot, target, progress) -> {
             sent.add(target + " " + snapshot.sequence());
             return answer;
@@ -64,6 +69,11 @@ class OwnedGuestTest {
             @Override
             public void takeUp() {
                 takenUp.release();
+            }
+
+            @Override
+            public FolderNote folderNote() {
+                return new FolderNote(folder, Store.GUEST, 1);
             }
 
             @Override
@@ -242,6 +252,19 @@ class OwnedGuestTest {
     void aFolderThatTookThePlaceOfItsVolumeIsNotCopied() throws Exception {
         assertThat(takenUp.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
         swapVolume();
+
+        guest.replicateNow("command-1");
+
+        assertThat(next(SnapshotDropped.class).reason()).contains(store.live() + " was replaced or unmounted");
+        assertThat(store.driver.snapshots(Store.GUEST)).isEmpty();
+    }
+
+    @Test
+    void theNextProcessOfTheNodeDoesNotCopyThatFolderEither() throws Exception {
+        assertThat(takenUp.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        guest.endSchedule(Duration.ofMinutes(1));
+        swapVolume();
+        takeUpRun();
 
         guest.replicateNow("command-1");
 

@@ -3,22 +3,20 @@ package dev.holdfast.recovery.facts;
 import dev.holdfast.core.event.GuestEvent;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.VolumeKind;
-import dev.holdfast.core.safety.VolumeRule;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.core.volume.VolumeReplacement;
 import dev.holdfast.host.file.Damage;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.recovery.facts.GuestVolumes.Problem.Kind;
-import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.ExpectedContent;
+import dev.holdfast.storage.promotion.LiveVolumeAge;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Rollback;
 import dev.holdfast.storage.staging.Replacement;
 import dev.holdfast.storage.staging.StagedVolume;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.LiveOrigin;
-import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import dev.holdfast.storage.zfs.LockedVolume;
 import dev.holdfast.storage.zfs.RecordSize;
@@ -212,17 +210,7 @@ public final class StoredVolumes implements GuestVolumes {
 
     @Override
     public boolean wentBack(String guest, Snapshot copy) throws IOException {
-        if (new Replacement(volumes, dataset, guest).cameAfter(copy.epoch())
-                // The source of a live migration got what its target wrote.
-                || new MirrorStore(driver, guest).lastMigration() == copy.epoch()
-                        && driver.origin(guest).map(LiveOrigin::epoch).orElse(0L) < copy.epoch()) {
-            return false;
-        }
-        List<StoredSnapshot> own = driver.snapshots(guest);
-        return VolumeRule.wentBack(
-                own.isEmpty() ? null : own.getLast().snapshot(),
-                driver.origin(guest).map(LiveOrigin::epoch).orElse(0L),
-                copy);
+        return new LiveVolumeAge(driver, guest).isOlderThan(copy);
     }
 
     /**

@@ -34,6 +34,7 @@ public record FolderCheck(Path folder) {
 
     private static final long SPARE_BYTES = 64L << 20;
     private static final int EIO = 5;
+    private static final String PROBE = ".holdfast-check";
 
     private interface Step<T> {
         T run() throws IOException;
@@ -66,6 +67,17 @@ public record FolderCheck(Path folder) {
         return attempt(folder, "cannot be read", () -> {
             try (Stream<Path> content = Files.list(folder)) {
                 return content.allMatch(each -> each.endsWith("lost+found"));
+            } catch (UncheckedIOException failed) {
+                throw failed.getCause();
+            }
+        });
+    }
+
+    /** Those in its subfolders are not counted. */
+    public long countNames() throws IOException {
+        return attempt(folder, "cannot be read", () -> {
+            try (Stream<Path> content = Files.list(folder)) {
+                return content.filter(each -> !each.endsWith(PROBE)).count();
             } catch (UncheckedIOException failed) {
                 throw failed.getCause();
             }
@@ -113,7 +125,7 @@ public record FolderCheck(Path folder) {
 
     /** Writes a small file, which loses its name at once. */
     public void tryWriting() throws IOException {
-        Path probe = folder.resolve(".holdfast-check");
+        Path probe = folder.resolve(PROBE);
         attempt(folder, "cannot be written", () -> {
             Files.deleteIfExists(probe);
             try (FileChannel channel = FileChannel.open(probe, CREATE_NEW, WRITE, DELETE_ON_CLOSE)) {

@@ -21,10 +21,12 @@ public final class FolderInUse {
     private final FolderCheck check;
     private final Map<String, BasicFileAttributes> knownDisks = new HashMap<>();
     private final Set<String> knownFirmware = new HashSet<>();
-    private Object identity;
+    private final FolderNote note;
+    private String identity;
 
-    public FolderInUse(Path folder) {
+    public FolderInUse(Path folder, FolderNote note) {
         this.folder = folder;
+        this.note = note;
         this.check = new FolderCheck(folder);
     }
 
@@ -35,9 +37,9 @@ public final class FolderInUse {
      * @throws Damage if the folder or one of these files went away, or cannot be read
      */
     public synchronized void requirePresent(Collection<String> disks, Collection<String> firmware) throws IOException {
-        Object now = check.requireReadable();
-        identity = identity == null ? now : identity;
-        if (!Objects.equals(identity, now)) {
+        String now = String.valueOf(check.requireReadable());
+        identity = identity == null ? note.putIfAbsent(now) : identity;
+        if (!identity.equals(now)) {
             throw new Damage(folder + " was replaced or unmounted while the guest ran");
         }
         for (String disk : disks) {

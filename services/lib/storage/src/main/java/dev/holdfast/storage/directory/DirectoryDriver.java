@@ -471,6 +471,11 @@ public final class DirectoryDriver implements VolumeDriver {
     }
 
     @Override
+    public boolean wasRestoredAfter(String guest, long epoch) throws IOException {
+        return new Replacement(folder, Optional.empty(), guest).cameAfter(epoch);
+    }
+
+    @Override
     public Optional<LiveOrigin> origin(String guest) throws IOException {
         return live(guest).origin();
     }

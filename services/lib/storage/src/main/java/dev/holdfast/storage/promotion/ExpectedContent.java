@@ -58,14 +58,13 @@ public record ExpectedContent(VolumeDriver driver, String guest) {
     }
 
     /**
-     * For a snapshot of the stopped guest. It is dropped if the volume becomes empty or loses one of the files from now on, because
-     * as the newest snapshot it would hide that loss from {@link #require}.
+     * For a snapshot of the stopped guest. It is dropped if the volume is replaced, loses a name or has one of the files cut short from
+     * now on, because as the newest snapshot it would hide that loss from {@link #require}.
      */
     public Pause whileNothingIsLost(List<String> files) throws IOException {
         FolderCheck live = new FolderCheck(driver.livePath(guest));
-        boolean wasEmpty = live.isEmpty();
-        List<String> lacked = lacking(live, files);
-        return new Pause.NotRunning(() -> (wasEmpty || !live.isEmpty()) && lacked.containsAll(lacking(live, files)));
+        FolderOutline before = FolderOutline.of(live, files);
+        return new Pause.NotRunning(() -> FolderOutline.of(live, files).hasLostNothingSince(before));
     }
 
     private static List<String> lacking(FolderCheck live, List<String> files) throws IOException {

@@ -184,6 +184,9 @@ public interface VolumeDriver {
     /** Which promotion made the present live; empty if none did. */
     Optional<LiveOrigin> origin(String guest) throws IOException;
 
+    /** Whether a backup was restored in the place of live after that epoch. */
+    boolean wasRestoredAfter(String guest, long epoch) throws IOException;
+
     /** What live holds beyond a snapshot. Nobody may write to live meanwhile. */
     Divergence divergence(String guest, String snapshot) throws IOException;
 

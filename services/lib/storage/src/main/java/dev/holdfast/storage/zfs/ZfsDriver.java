@@ -341,6 +341,11 @@ public final class ZfsDriver implements VolumeDriver {
     }
 
     @Override
+    public boolean wasRestoredAfter(String guest, long epoch) throws IOException {
+        return new Replacement(config.mounts(), Optional.of(config.dataset()), guest).cameAfter(epoch);
+    }
+
+    @Override
     public Optional<LiveOrigin> origin(String guest) throws IOException {
         return withLive(guest, onlyReads ? LiveDataset::storedOrigin : LiveDataset::origin);
     }

@@ -12,6 +12,7 @@ import dev.holdfast.storage.manifest.FileTrees;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.storage.promotion.BranchDeletion;
 import dev.holdfast.storage.promotion.Erasure;
+import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.NewerReplica;
 import dev.holdfast.storage.promotion.Promotion;
 import dev.holdfast.storage.promotion.Rollback;
@@ -225,6 +226,27 @@ public abstract class VolumeContract {
         assertThat(calls).containsExactly("hold", "release");
         assertThat(owner.driver.snapshots(Store.GUEST)).isEmpty();
         assertThat(owner.snapshot(1, 1).snapshot().sequence()).isEqualTo(1);
+    }
+
+    @Test
+    void aStoppedVolumeThatLosesDataAfterItsCheckGetsNoSnapshot() throws Exception {
+        write(owner, "disk", 100);
+        write(owner, "other", 10);
+        ExpectedContent expected = new ExpectedContent(owner.driver, Store.GUEST);
+
+        Pause beforeDeletion = expected.whileNothingIsLost(List.of("disk"));
+        Files.delete(owner.live().resolve("other"));
+        assertThat(owner.driver.snapshot(owner.request(1, 1, beforeDeletion))).isInstanceOf(SnapshotOutcome.Dropped.class);
+
+        Pause beforeTruncation = expected.whileNothingIsLost(List.of("disk"));
+        write(owner, "disk", 50);
+        assertThat(owner.driver.snapshot(owner.request(1, 1, beforeTruncation))).isInstanceOf(SnapshotOutcome.Dropped.class);
+        assertThat(open("a").driver.snapshots(Store.GUEST)).isEmpty();
+
+        Pause beforeGrowth = expected.whileNothingIsLost(List.of("disk"));
+        write(owner, "disk", 200);
+        write(owner, "other", 10);
+        assertThat(owner.driver.snapshot(owner.request(1, 1, beforeGrowth))).isInstanceOf(SnapshotOutcome.Taken.class);
     }
 
     @Test
