@@ -111,7 +111,8 @@ final class GuestLaunch {
         if (order.spec().machine() != null) {
             node.volumes().machineStarts(order.spec().storageName());
         }
-        new FolderNote(node.run(), order.guest(), order.epoch()).clear();
+        new FolderNote(node.run(), order.guest(), order.epoch())
+                .write(node.volumes().live(order.spec().storageName()));
         switch (guard.start(start)) {
             case Answer.Given<ProcessIdentity> given -> {
                 return Optional.of(given.value());

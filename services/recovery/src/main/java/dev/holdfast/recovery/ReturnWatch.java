@@ -3,6 +3,7 @@ package dev.holdfast.recovery;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderCheck;
 import dev.holdfast.recovery.facts.GuestVolumes;
 import dev.holdfast.recovery.facts.NodeFacts;
@@ -89,6 +90,10 @@ final class ReturnWatch implements AutoCloseable {
         try {
             if (isUnknownHere(guest)) {
                 return node.volumes().holdsData(spec.storageName()) ? Optional.empty() : Optional.of("none");
+            }
+            Optional<Snapshot> copy = VolumeAge.newestElsewhere(guest, node.node());
+            if (copy.isPresent() && node.volumes().wentBack(spec.storageName(), copy.get())) {
+                return Optional.of("older than a replica");
             }
             boolean hasRoom = new FolderCheck(node.volumes().live(spec.storageName())).hasSpareRoom();
             return hasRoom

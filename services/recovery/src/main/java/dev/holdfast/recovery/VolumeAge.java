@@ -37,16 +37,16 @@ final class VolumeAge {
         if (known.isEmpty()) {
             return Optional.of("this node has not read the state of its replicas yet");
         }
-        Optional<Snapshot> copy = newestElsewhere(known.get());
+        Optional<Snapshot> copy = newestElsewhere(known.get(), node.node());
         return copy.isPresent() && node.volumes().wentBack(volume, copy.get())
                 ? Optional.of(StartFailed.OLDER_VOLUME + "the disk of " + node.node() + " went back, and the copy of "
                         + copy.get() + " elsewhere is newer than the volume here")
                 : Optional.empty();
     }
 
-    private Optional<Snapshot> newestElsewhere(GuestState guest) {
+    static Optional<Snapshot> newestElsewhere(GuestState guest, String node) {
         return guest.replicas().entrySet().stream()
-                .filter(copy -> !copy.getKey().equals(node.node()))
+                .filter(copy -> !copy.getKey().equals(node))
                 .map(Map.Entry::getValue)
                 .max(Snapshot.NEWEST_LAST);
     }

@@ -16,6 +16,7 @@ import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.guard.client.Answer;
 import dev.holdfast.guard.protocol.Exit;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.recovery.facts.NodeFacts;
 import dev.holdfast.recovery.machine.DiskFault;
 import dev.holdfast.recovery.machine.StartedProgram;
@@ -59,11 +60,12 @@ class VolumeWatchTest {
     void makeVolume() throws IOException {
         live = Files.createDirectory(folder.resolve("live"));
         Files.writeString(live.resolve("system.raw"), "data");
+        new FolderNote(folder, "db", 1).write(live);
         node = new NodeFacts(
                 "b",
                 CheckedNode.NOW,
                 folder,
-                new PromotedVolumes(1, null, live),
+                new PromotedVolumes(1, snapshot(5), live),
                 folder,
                 "machine",
                 folder,
@@ -104,7 +106,7 @@ class VolumeWatchTest {
     }
 
     @Test
-    void aLaterRunMayUseAnotherFolder() throws IOException {
+    void theNoteOfAnotherRunSaysNothingAboutThisOne() throws IOException {
         givenARunOf(PROGRAM);
         Files.move(live, folder.resolve("x"));
         Files.createDirectory(live);
@@ -227,6 +229,23 @@ class VolumeWatchTest {
         assertThat(returns(waits)).isEmpty();
         assertThat(returns(waits, waits)).containsExactly("db");
         assertThat(returns(unknown, unknown)).containsExactly("db");
+    }
+
+    @Test
+    void aVolumeThatIsOlderThanAReplicaIsNotSaidToBeBack() throws InterruptedException {
+        givenARunOf(PROGRAM);
+        logDamage();
+
+        assertThat(returns(waitingWithReplica(6), waitingWithReplica(6))).isEmpty();
+        assertThat(returns(waitingWithReplica(5), waitingWithReplica(5))).containsExactly("db");
+    }
+
+    private GuestState waitingWithReplica(long sequence) {
+        return known(new GuestPhase.Idle(), "b").edited(edit -> edit.replicas = Map.of("c", snapshot(sequence)));
+    }
+
+    private static Snapshot snapshot(long sequence) {
+        return new Snapshot("s" + sequence, 1, sequence, Duration.ZERO, "b", CheckedNode.NOW);
     }
 
     private List<String> returns(GuestState... looks) throws InterruptedException {

@@ -94,9 +94,8 @@ final class LastIncrement {
             requireWhole(expected, known);
             if (known.isAtRest()) {
                 requireNoOlderThanItsCopies(order.storageName(), known);
-            } else {
-                requireFitToStart(order.storageName(), known);
             }
+            requireFitToStart(order.storageName(), known);
             switch (take(order, machine != null, pause, isOvertaken)) {
                 case SnapshotOutcome.Dropped dropped -> {
                     requireWhole(expected, known);

@@ -235,6 +235,32 @@ class LastIncrementTest {
         assertThat(sent).singleElement().satisfies(last -> assertThat(last.sequence()).isEqualTo(8));
     }
 
+    @Test
+    void aSnapshotThatCannotBeReadIsNoSignThatTheVolumeWentBack() throws Exception {
+        store.snapshot(4, 7);
+        Snapshot copied = store.snapshot(4, 8).snapshot();
+        Files.writeString(store.guestFolder().resolve("snapshots/" + copied.id() + "/manifest"), "rotten");
+        open();
+        assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+
+        carryOut(4, null, movingWithReplicaOf(8).edited(edit -> edit.replicas = Map.of("b", copied)));
+
+        assertThat(sent).as("%s", reports).extracting(Snapshot::sequence).containsExactly(9L);
+    }
+
+    @Test
+    void aStoppedVolumeThatWentBackBehindAnotherNodesRunGetsNoSnapshot() throws Exception {
+        store.snapshot(3, 7);
+        GuestState stopped = movingWithReplicaOf(1).edited(edit -> {
+            edit.requested = RequestedState.STOPPED;
+            edit.replicas = Map.of("b", new Snapshot("of-b", 4, 1, Duration.ZERO, "b", NOW));
+        });
+
+        carryOut(5, null, stopped);
+
+        refusedWith("went back, and is older than a replica");
+    }
+
     private static GuestState movingWithReplicaOf(long sequence) {
         return GuestState.declared(start(4).spec()).edited(edit -> {
             edit.requested = RequestedState.STARTED;

@@ -52,6 +52,7 @@ class OwnedGuestTest {
     void begin() throws IOException {
         store = Store.open(folder.resolve("a"));
         store.driver.create(Store.GUEST);
+        new FolderNote(folder, Store.GUEST, 1).write(store.live());
         takeUpRun();
     }
 

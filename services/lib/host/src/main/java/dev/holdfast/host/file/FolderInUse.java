@@ -38,7 +38,7 @@ public final class FolderInUse {
      */
     public synchronized void requirePresent(Collection<String> disks, Collection<String> firmware) throws IOException {
         String now = String.valueOf(check.requireReadable());
-        identity = identity == null ? note.putIfAbsent(now) : identity;
+        identity = identity == null ? note.read().orElse(now) : identity;
         if (!identity.equals(now)) {
             throw new Damage(folder + " was replaced or unmounted while the guest ran");
         }

@@ -7,52 +7,42 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The identity of the folder that one run of a guest uses. It is a file, because the run outlives the node's process. If that file
- * cannot be written or read, the next process takes the folder that it finds for the right one.
+ * The identity of the folder in which one run of a guest was started. It is a file, because the run outlives the node's process. A run
+ * that release 0.4 has started has none.
  */
 @NullMarked
 public final class FolderNote {
 
-    private final Path folder;
+    private final Path notes;
     private final Path file;
     private final String prefix;
 
     /** Touches no file yet. */
     public FolderNote(Path runFolder, String guest, long epoch) {
-        this.folder = runFolder.resolve("folders");
-        this.file = folder.resolve(guest);
+        this.notes = runFolder.resolve("folders");
+        this.file = notes.resolve(guest);
         this.prefix = epoch + " ";
     }
 
-    /** To be called before the run begins. */
-    public void clear() {
-        file.toFile().delete();
+    /** To be called just before the run begins. */
+    public void write(Path folder) {
+        try {
+            Files.deleteIfExists(file);
+            Object identity = new FolderCheck(folder).requireReadable();
+            Files.createDirectories(notes);
+            AtomicFile.replaceUnsynced(file, prefix + identity);
+        } catch (IOException diskFull) {
+            // The guest starts all the same, and is watched like one without a note.
+        }
     }
 
-    /** Returns the identity that was noted for this run. If there is none, the given one is noted and returned. */
-    String putIfAbsent(String identity) {
-        return read().orElseGet(() -> {
-            write(identity);
-            return identity;
-        });
-    }
-
-    private Optional<String> read() {
+    Optional<String> read() {
         try {
             return Optional.of(Files.readString(file))
                     .filter(text -> text.startsWith(prefix))
                     .map(text -> text.substring(prefix.length()));
         } catch (IOException absent) {
             return Optional.empty();
-        }
-    }
-
-    private void write(String identity) {
-        folder.toFile().mkdir();
-        try {
-            AtomicFile.replaceUnsynced(file, prefix + identity);
-        } catch (IOException diskFull) {
-            // A full disk must not stop the snapshots.
         }
     }
 }

@@ -333,6 +333,17 @@ public final class DirectoryDriver implements VolumeDriver {
         return volume.store.list(volume.layout.snapshots());
     }
 
+    /** A snapshot that cannot be read keeps its number. An unchanged volume would otherwise get one of the same name. */
+    @Override
+    public long nextSequence(String guest, long epoch) throws IOException {
+        return Math.max(VolumeDriver.super.nextSequence(guest, epoch), volume(guest).store.lastSequenceTaken(epoch) + 1);
+    }
+
+    @Override
+    public boolean hasUnreadable(String guest, String snapshot) {
+        return volume(guest).store.isTakenAndUnreadable(snapshot);
+    }
+
     @Override
     public List<StoredSnapshot> replicas(String guest) throws IOException {
         GuestVolume volume = volume(guest);

@@ -78,6 +78,24 @@ final class SnapshotStore {
         return folder(id).isPresent();
     }
 
+    boolean isTakenAndUnreadable(String id) {
+        Path home = layout.snapshots();
+        return SnapshotName.isValid(id) && Files.isDirectory(home.resolve(id)) && summary(home.resolve(id)).isEmpty();
+    }
+
+    /** Of the snapshots that were taken here under that epoch, readable or not; 0 if there is none. */
+    long lastSequenceTaken(long epoch) throws IOException {
+        if (!Files.isDirectory(layout.snapshots())) {
+            return 0;
+        }
+        return FileTree.children(layout.snapshots()).stream()
+                .map(folder -> folder.getFileName().toString())
+                .filter(id -> SnapshotName.isValid(id) && id.startsWith(epoch + "-"))
+                .mapToLong(id -> Long.parseLong(id.split("-")[1]))
+                .max()
+                .orElse(0);
+    }
+
     /** Its manifest is read again before it is listed. */
     void forget(String id) {
         summaries.remove(id);

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Tells whether a guest's live volume was rolled back behind Holdfast's back, or put back from an older image. */
+/** Tells whether a guest's live volume was rolled back by another program, or put back from an older image. */
 @NullMarked
 public record LiveVolumeAge(VolumeDriver driver, String guest) {
 
@@ -20,7 +20,7 @@ public record LiveVolumeAge(VolumeDriver driver, String guest) {
         // The source of a live migration got what its target wrote.
         boolean isOfMigration =
                 new MirrorStore(driver, guest).lastMigration() == copy.epoch() && promotedUnder < copy.epoch();
-        if (isOfMigration || driver.wasRestoredAfter(guest, copy.epoch())) {
+        if (isOfMigration || driver.wasRestoredAfter(guest, copy.epoch()) || driver.hasUnreadable(guest, copy.id())) {
             return false;
         }
         List<StoredSnapshot> own = driver.snapshots(guest);

@@ -91,6 +91,11 @@ public interface VolumeDriver {
     /** Taken here, oldest first. */
     List<StoredSnapshot> snapshots(String guest) throws IOException;
 
+    /** Whether that snapshot was taken here, and is not listed because it cannot be read. */
+    default boolean hasUnreadable(String guest, String snapshot) throws IOException {
+        return false;
+    }
+
     /** Received here and complete, oldest first. */
     List<StoredSnapshot> replicas(String guest) throws IOException;
 
