@@ -74,7 +74,7 @@ class AddedNodeIT {
         assertThat(cluster.holdfast(ExitCode.FAILED, "node", "replace", ADDED)).contains("it is not lost");
         cluster.kill(ADDED);
         cluster.awaitLiveness(ADDED, Liveness.FENCED);
-        assertThat(cluster.holdfast(ExitCode.OK, "node", "replace", ADDED)).contains("is " + ADDED + " from now on");
+        assertThat(cluster.holdfast(ExitCode.OK, "node", "replace", ADDED)).contains("replaced node " + ADDED);
         assertThat(cluster.guest().orElseThrow().replicas()).doesNotContainKey(ADDED);
         cluster.start(ADDED);
         cluster.awaitLive(ADDED);
