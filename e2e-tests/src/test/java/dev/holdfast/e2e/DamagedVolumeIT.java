@@ -30,8 +30,7 @@ class DamagedVolumeIT {
         try (TestCluster started = TestCluster.withDatabase("damaged", Duration.ofSeconds(2))) {
             cluster = started;
             String first = cluster.owner();
-            Files.writeString(live(first).resolve("marker"), "replicated");
-            cluster.holdfast(ExitCode.OK, "replicate", "now", cluster.database());
+            replicateMarker(first);
 
             goesAwayUnderItsGuest(first);
             await(
@@ -53,8 +52,7 @@ class DamagedVolumeIT {
             cluster = started;
             String node = cluster.owner();
             Path live = live(node);
-            Files.writeString(live.resolve("marker"), "replicated");
-            cluster.holdfast(ExitCode.OK, "replicate", "now", cluster.database());
+            replicateMarker(node);
             cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
             Files.move(live, live.resolveSibling("x"));
             Files.createDirectory(live);
@@ -106,6 +104,11 @@ class DamagedVolumeIT {
             cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", node);
             cluster.proveSafety();
         }
+    }
+
+    private void replicateMarker(String node) throws IOException {
+        Files.writeString(live(node).resolve("marker"), "replicated");
+        cluster.holdfast(ExitCode.OK, "replicate", "now", cluster.database());
     }
 
     private void stopWithLastCopy() {

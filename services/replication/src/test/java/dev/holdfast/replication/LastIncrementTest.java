@@ -21,6 +21,9 @@ import dev.holdfast.replication.transfer.Progress;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.DirectoryDriver;
 import dev.holdfast.storage.directory.Store;
+import dev.holdfast.storage.promotion.ExpectedContent;
+import dev.holdfast.storage.volume.Pause;
+import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.Steps;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
@@ -191,6 +194,17 @@ class LastIncrementTest {
 
         refusedWith("files were deleted or replaced while it was read");
         assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
+    }
+
+    @Test
+    void aFolderThatTakesThePlaceOfTheVolumeAfterItsCheckGetsNoSnapshot() throws Exception {
+        Files.writeString(store.live().resolve("row"), "acknowledged");
+        Pause pause = new ExpectedContent(store.driver, Store.GUEST).whileNothingIsLost(List.of());
+        Files.move(store.live(), folder.resolve("away"));
+        Files.writeString(Files.createDirectory(store.live()).resolve("row"), "older");
+
+        assertThat(store.driver.snapshot(store.request(4, 1, pause))).isInstanceOfSatisfying(SnapshotOutcome.Dropped.class,
+                dropped -> assertThat(dropped.reason()).isEqualTo(SnapshotOutcome.Reason.PAUSE_BROKEN));
     }
 
     @Test
