@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.process.Command;
+import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,6 +104,53 @@ class DamagedVolumeIT {
                     .contains("went back");
             cluster.holdfast(ExitCode.OK, "node", "maintenance", "off", node);
             cluster.proveSafety();
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void aFolderThatTookThePlaceOfALostOneWaitsForAPerson() throws IOException {
+        try (TestCluster started = TestCluster.withDatabase("substitute", Duration.ofSeconds(2))) {
+            cluster = started;
+            String node = cluster.owner();
+            Path live = live(node);
+            replicateMarker(node);
+            cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
+            Files.move(live, live.resolveSibling("x"));
+            Files.writeString(Files.createDirectory(live).resolve("marker"), "substitute");
+            await("the volume is found replaced", guest -> guest.isDamagedOn(node));
+            long epoch = cluster.epoch();
+
+            cluster.guestProcesses(node).forEach(process -> cluster.signal(process, "KILL"));
+            await("it has ended", guest -> guest.runners().isEmpty());
+            // A node looks every 5 s for volumes that are back, and reports them at the second look.
+            Waiting.pause(Duration.ofSeconds(20));
+
+            assertThat(cluster.guest().orElseThrow().isDamagedOn(node)).isTrue();
+            cluster.holdfast(ExitCode.OK, "guest", "stop", cluster.database());
+            cluster.holdfast(ExitCode.OK, "guest", "start", cluster.database());
+            cluster.awaitAnsweringAgain(epoch);
+            assertThat(live(cluster.owner()).resolve("marker")).hasContent("substitute");
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void nothingIsLostAfterAPersonHasDeletedTheSnapshotsOfARunningGuest() throws IOException {
+        try (TestCluster started = TestCluster.withDatabase("no-snapshots", Duration.ofHours(1))) {
+            cluster = started;
+            String node = cluster.owner();
+            for (int snapshot = 0; snapshot < 4; snapshot++) {
+                replicateMarker(node);
+            }
+            FileTree.children(live(node).resolveSibling("snapshots")).forEach(FileTree::discard);
+            Files.writeString(live(node).resolve("marker"), "after the deletion");
+            cluster.holdfast("replicate", "now", cluster.database());
+
+            cluster.kill(node);
+
+            cluster.awaitAnsweringElsewhere(node);
+            assertThat(live(cluster.owner()).resolve("marker")).hasContent("after the deletion");
         }
     }
 

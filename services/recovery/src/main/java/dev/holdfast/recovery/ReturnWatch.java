@@ -1,13 +1,17 @@
 package dev.holdfast.recovery;
 
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.state.GuestPhase;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderCheck;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.recovery.facts.GuestVolumes;
 import dev.holdfast.recovery.facts.NodeFacts;
+import dev.holdfast.storage.promotion.LiveVolumeAge;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -91,11 +95,17 @@ final class ReturnWatch implements AutoCloseable {
             if (isUnknownHere(guest)) {
                 return node.volumes().holdsData(spec.storageName()) ? Optional.empty() : Optional.of("none");
             }
-            Optional<Snapshot> copy = VolumeAge.newestElsewhere(guest, node.node());
+            Path live = node.volumes().live(spec.storageName());
+            long lastRun = guest.previousCopy()
+                    .filter(previous -> previous.isVolumeOn(node.node()))
+                    .map(PreviousCopy::epoch)
+                    .orElse(guest.lastWriter().epoch());
+            new FolderNote(node.run(), guest.name(), lastRun).requireNoSubstitute(live);
+            Optional<Snapshot> copy = LiveVolumeAge.newestCopy(guest, node.node());
             if (copy.isPresent() && node.volumes().wentBack(spec.storageName(), copy.get())) {
                 return Optional.of("older than a replica");
             }
-            boolean hasRoom = new FolderCheck(node.volumes().live(spec.storageName())).hasSpareRoom();
+            boolean hasRoom = new FolderCheck(live).hasSpareRoom();
             return hasRoom
                     ? node.volumes().check(spec, !guest.replicas().isEmpty()).map(GuestVolumes.Problem::reason)
                     : Optional.of("too little room");

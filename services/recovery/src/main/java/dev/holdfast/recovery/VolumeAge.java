@@ -5,9 +5,9 @@ import dev.holdfast.core.message.GuestReport.StartFailed;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.recovery.facts.NodeFacts;
+import dev.holdfast.storage.promotion.LiveVolumeAge;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,18 +37,11 @@ final class VolumeAge {
         if (known.isEmpty()) {
             return Optional.of("this node has not read the state of its replicas yet");
         }
-        Optional<Snapshot> copy = newestElsewhere(known.get(), node.node());
+        Optional<Snapshot> copy = LiveVolumeAge.newestCopy(known.get(), node.node());
         return copy.isPresent() && node.volumes().wentBack(volume, copy.get())
                 ? Optional.of(StartFailed.OLDER_VOLUME + "the disk of " + node.node() + " went back, and the copy of "
                         + copy.get() + " elsewhere is newer than the volume here")
                 : Optional.empty();
-    }
-
-    static Optional<Snapshot> newestElsewhere(GuestState guest, String node) {
-        return guest.replicas().entrySet().stream()
-                .filter(copy -> !copy.getKey().equals(node))
-                .map(Map.Entry::getValue)
-                .max(Snapshot.NEWEST_LAST);
     }
 
     /** The order stands on the log together with the state in which it was given. */

@@ -3,6 +3,7 @@ package dev.holdfast.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.core.copy.Mirror;
+import dev.holdfast.core.copy.PreviousCopy;
 import dev.holdfast.core.copy.VolumeStatus;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.guest.GuestSpec;
@@ -238,6 +239,44 @@ class VolumeWatchTest {
 
         assertThat(returns(waitingWithReplica(6), waitingWithReplica(6))).isEmpty();
         assertThat(returns(waitingWithReplica(5), waitingWithReplica(5))).containsExactly("db");
+    }
+
+    @Test
+    void aFolderThatTookThePlaceOfALostOneIsNotSaidToBeTheVolume() throws IOException, InterruptedException {
+        givenARunOf(PROGRAM);
+        Path away = Files.move(live, folder.resolve("x"));
+        look(2);
+        logDamage();
+        Files.writeString(Files.createDirectory(live).resolve("pid"), "made anew by the program");
+
+        assertThat(returns(waitingWithReplica(5), waitingWithReplica(5))).isEmpty();
+        Files.move(live, folder.resolve("y"));
+        Files.move(away, live);
+        assertThat(returns(waitingWithReplica(5), waitingWithReplica(5))).containsExactly("db");
+    }
+
+    @Test
+    void aVolumeThatWasCopiedToALargerDiskAfterItsRunIsSaidToBeBack() throws IOException, InterruptedException {
+        givenARunOf(PROGRAM);
+        logDamage();
+        Path away = Files.move(live, folder.resolve("x"));
+        Files.copy(away.resolve("system.raw"), Files.createDirectory(live).resolve("system.raw"));
+
+        assertThat(returns(waitingWithReplica(5), waitingWithReplica(5))).containsExactly("db");
+    }
+
+    @Test
+    void aPreviousCopyMayReturnWithoutTheDataOfTheRunThatFollowed() throws InterruptedException {
+        givenARunOf(PROGRAM);
+        logDamage();
+        Runner next = new Runner("a", CheckedNode.NOW, 2);
+        volumes = volumes.withPrevious(new PreviousCopy("b", 1, null, next, Duration.ZERO, 0));
+        GuestState waits = known(new GuestPhase.Idle(), "b").edited(edit -> {
+            edit.lastWriter = new LastWriter("a", CheckedNode.NOW, 2, null, true);
+            edit.replicas = Map.of("c", new Snapshot("of-a", 2, 1, Duration.ZERO, "a", CheckedNode.NOW));
+        });
+
+        assertThat(returns(waits, waits)).containsExactly("db");
     }
 
     private GuestState waitingWithReplica(long sequence) {

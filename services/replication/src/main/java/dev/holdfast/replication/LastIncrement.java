@@ -8,6 +8,7 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.Damage;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.LiveVolumeAge;
@@ -18,8 +19,8 @@ import dev.holdfast.storage.volume.StoppedMachine;
 import dev.holdfast.storage.volume.StoredSnapshot;
 import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -43,15 +44,17 @@ final class LastIncrement {
     private final Supplier<Duration> clock;
     private final SnapshotSender sender;
     private final Consumer<ReplicaReport> reports;
+    private final Path runFolder;
 
     LastIncrement(
             Owner owner, VolumeDriver driver, Supplier<Duration> clock, SnapshotSender sender,
-            Consumer<ReplicaReport> reports) {
+            Consumer<ReplicaReport> reports, Path runFolder) {
         this.owner = owner;
         this.driver = driver;
         this.clock = clock;
         this.sender = sender;
         this.reports = reports;
+        this.runFolder = runFolder;
     }
 
     /**
@@ -96,7 +99,7 @@ final class LastIncrement {
                 requireNoOlderThanItsCopies(order.storageName(), known);
             }
             requireFitToStart(order.storageName(), known);
-            switch (take(order, machine != null, pause, isOvertaken)) {
+            switch (take(order, known, pause, isOvertaken)) {
                 case SnapshotOutcome.Dropped dropped -> {
                     requireWhole(expected, known);
                     boolean hasChanged = dropped.reason() == SnapshotOutcome.Reason.PAUSE_BROKEN;
@@ -127,10 +130,10 @@ final class LastIncrement {
 
     /** A guest that moves is not started here first. As damage, an older volume lets it go on from the newer replica. */
     private void requireFitToStart(String volume, GuestState known) throws IOException {
-        Optional<Snapshot> copy = known.replicas().entrySet().stream()
-                .filter(replica -> !replica.getKey().equals(owner.node()))
-                .map(Map.Entry::getValue)
-                .max(Snapshot.NEWEST_LAST);
+        if (known.isDamagedOn(owner.node())) {
+            new FolderNote(runFolder, known.name(), known.lastWriter().epoch()).requireNoSubstitute(driver.livePath(volume));
+        }
+        Optional<Snapshot> copy = LiveVolumeAge.newestCopy(known, owner.node());
         if (copy.isPresent() && new LiveVolumeAge(driver, volume).isOlderThan(copy.get())) {
             throw new Damage(driver.livePath(volume) + " went back, and is older than a replica");
         }
@@ -140,14 +143,16 @@ final class LastIncrement {
     private void requireNoOlderThanItsCopies(String volume, GuestState known) throws IOException {
         Optional<Snapshot> newest = driver.newest(volume).map(StoredSnapshot::snapshot);
         for (Snapshot replica : known.replicas().values()) {
-            if (replica.owner().equals(owner.node()) && newest.filter(own -> own.isAtLeast(replica)).isEmpty()) {
+            if (replica.owner().equals(owner.node()) && newest.filter(own -> own.isAtLeast(replica)).isEmpty()
+                    && !driver.hasUnreadable(volume, replica.id())) {
                 throw new IOException("it is older than a replica");
             }
         }
     }
 
-    private SnapshotOutcome take(ReplicateFinal order, boolean machine, Pause pause, BooleanSupplier isOvertaken) throws IOException {
-        long sequence = driver.nextSequence(order.storageName(), order.epoch());
+    private SnapshotOutcome take(ReplicateFinal order, GuestState known, Pause pause, BooleanSupplier isOvertaken) throws IOException {
+        boolean machine = known.spec().machine() != null;
+        long sequence = new SnapshotSequence(driver, order.storageName(), order.epoch()).next(Optional.of(known));
         return driver.snapshot(new SnapshotRequest(
                 order.storageName(), order.epoch(), sequence, owner.node(), owner.incarnation(), clock, pause, ANY_TIME,
                 machine && !driver.isAtomic() ? new StoppedMachine() : null, (_, _) -> giveWay(isOvertaken)));

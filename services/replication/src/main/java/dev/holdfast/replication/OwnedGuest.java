@@ -7,7 +7,6 @@ import dev.holdfast.replication.OwnedProcess.State;
 import dev.holdfast.replication.mirror.RunSnapshots;
 import dev.holdfast.replication.schedule.SnapshotPlan;
 import dev.holdfast.replication.schedule.SnapshotSchedule;
-import dev.holdfast.storage.volume.VolumeDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -87,7 +86,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
             StartGuest start,
             Owner owner,
             OwnedProcess process,
-            VolumeDriver driver,
+            SnapshotTaker taker,
             Supplier<Duration> clock,
             Consumer<ReplicaReport> reports,
             Function<String, TargetFeed> feeds,
@@ -99,7 +98,7 @@ final class OwnedGuest implements AutoCloseable, RunSnapshots {
         this.reports = reports;
         this.feeds = feeds;
         this.retention = retention;
-        this.taker = new SnapshotTaker(start, owner, process, driver, clock, reports);
+        this.taker = taker;
         this.schedule = new SnapshotSchedule(start.incoming() != null);
         this.listener = start.spec().machine() == null ? _ -> {} : null;
         this.thread =

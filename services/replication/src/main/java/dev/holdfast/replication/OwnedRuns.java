@@ -80,7 +80,7 @@ final class OwnedRuns implements AutoCloseable {
         this.retention = retention;
         this.policies = retention.policies();
         this.kept = retention.kept();
-        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, reports);
+        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, reports, guard.runFolder());
         this.placeholders = placeholders;
     }
 
@@ -124,7 +124,14 @@ final class OwnedRuns implements AutoCloseable {
                 start,
                 owner,
                 run,
-                driver,
+                new SnapshotTaker(
+                        start,
+                        owner,
+                        run,
+                        driver,
+                        clock,
+                        reports,
+                        () -> node.known().apply(start.guest())),
                 clock,
                 reports,
                 peer -> feed(start, peer),

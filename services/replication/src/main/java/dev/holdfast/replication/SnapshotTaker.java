@@ -2,6 +2,7 @@ package dev.holdfast.replication;
 
 import dev.holdfast.core.event.GuestEvent.StartGuest;
 import dev.holdfast.core.message.ReplicaReport;
+import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderInUse;
 import dev.holdfast.qemu.command.MachineFiles;
@@ -47,6 +48,7 @@ final class SnapshotTaker {
     private final VolumeDriver driver;
     private final Supplier<Duration> clock;
     private final Consumer<ReplicaReport> reports;
+    private final Supplier<Optional<GuestState>> known;
     private final String volume;
     private final FolderInUse folder;
 
@@ -56,13 +58,15 @@ final class SnapshotTaker {
             OwnedProcess process,
             VolumeDriver driver,
             Supplier<Duration> clock,
-            Consumer<ReplicaReport> reports) {
+            Consumer<ReplicaReport> reports,
+            Supplier<Optional<GuestState>> known) {
         this.start = start;
         this.owner = owner;
         this.process = process;
         this.driver = driver;
         this.clock = clock;
         this.reports = reports;
+        this.known = known;
         this.volume = start.spec().storageName();
         this.folder = new FolderInUse(driver.livePath(volume), process.folderNote());
     }
@@ -96,7 +100,7 @@ final class SnapshotTaker {
         Pause pause = paused ? process.pause() : process.withoutPause();
         SnapshotOutcome outcome;
         try {
-            long sequence = driver.nextSequence(volume, start.epoch());
+            long sequence = new SnapshotSequence(driver, volume, start.epoch()).next(known.get());
             listener.before(sequence);
             outcome = driver.snapshot(new SnapshotRequest(
                     volume,

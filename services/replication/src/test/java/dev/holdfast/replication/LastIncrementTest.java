@@ -1,10 +1,12 @@
 package dev.holdfast.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.core.event.GuestEvent.GuestDeclared;
 import dev.holdfast.core.event.GuestEvent.ReplicateFinal;
 import dev.holdfast.core.event.GuestEvent.StartGuest;
+import dev.holdfast.core.event.VolumeEvent;
 import dev.holdfast.core.fold.Fold;
 import dev.holdfast.core.guest.GuestSpec;
 import dev.holdfast.core.guest.MachineSpec;
@@ -15,8 +17,13 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Incarnation;
 import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.state.LogTimer;
+import dev.holdfast.core.state.Outage;
 import dev.holdfast.core.volume.LastWriter;
 import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.host.file.Damage;
+import dev.holdfast.host.file.FolderInUse;
+import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.replication.transfer.Progress;
 import dev.holdfast.host.file.FileTree;
 import dev.holdfast.storage.directory.DirectoryDriver;
@@ -39,6 +46,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The last increment of a stopped guest, whatever this incarnation has heard of it. */
 class LastIncrementTest {
@@ -67,7 +76,7 @@ class LastIncrementTest {
             return new SnapshotSender.Sent.Arrived(1);
         };
         increment = new LastIncrement(
-                new Owner("a", NOW), store.driver, () -> Duration.ofSeconds(9), sender, reports::add);
+                new Owner("a", NOW), store.driver, () -> Duration.ofSeconds(9), sender, reports::add, folder);
     }
 
     @Test
@@ -134,7 +143,7 @@ class LastIncrementTest {
         };
         GuestState known = GuestState.declared(start(4).spec());
 
-        new LastIncrement(new Owner("a", NOW), store.driver, () -> Duration.ZERO, endless, reports::add)
+        new LastIncrement(new Owner("a", NOW), store.driver, () -> Duration.ZERO, endless, reports::add, folder)
                 .carryOut(new ReplicateFinal(Store.GUEST, 4, "a", NOW, "b", NOW), null, known, () -> false, () -> pieces.size() >= 2);
 
         assertThat(pieces).containsExactly(0, 1);
@@ -250,14 +259,70 @@ class LastIncrementTest {
     }
 
     @Test
-    void aSnapshotThatCannotBeReadIsNoSignThatTheVolumeWentBack() throws Exception {
+    void aVolumeWhoseSnapshotsWereDeletedStillOutranksItsReplica() throws Exception {
+        Files.writeString(store.live().resolve("row"), "acknowledged");
+
+        carryOut(4, null, movingWithReplicaOf(7));
+
+        assertThat(sent).extracting(Snapshot::sequence).containsExactly(8L);
+    }
+
+    @Test
+    void aFolderThatTookThePlaceOfALostOneIsHandedOverOnlyAfterAPersonsWord() throws Exception {
+        store.snapshot(4, 7);
+        FolderNote note = new FolderNote(folder, Store.GUEST, 4);
+        note.write(store.live());
+        Files.move(store.live(), folder.resolve("away"));
+        assertThatThrownBy(() -> new FolderInUse(store.live(), note).requirePresent(List.of(), List.of())).isInstanceOf(Damage.class);
+        Files.writeString(Files.createDirectory(store.live()).resolve("pid"), "made anew by the program");
+
+        carryOut(4, null, movingWithReplicaOf(7).edited(edit -> edit.volumes = edit.volumes.withDamage("a", "missing")));
+        refusedWith(GuestReport.StartFailed.DAMAGED_VOLUME + store.live() + " is not the folder in which the guest ran");
+
+        runs.add(false);
+        carryOut(4, null, movingWithReplicaOf(7));
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void theLastCopyOfAVolumeOnAFullDiskIsHandedOver() throws Exception {
+        store.snapshot(4, 7);
+        new FolderNote(folder, Store.GUEST, 4).write(store.live());
+
+        carryOut(4, null, movingWithReplicaOf(7).edited(edit -> edit.volumes = edit.volumes.withDamage("a", "full")));
+
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void aReinstatedVolumeIsNotExpectedToHoldTheRunThatWasLost() throws Exception {
+        store.snapshot(4, 7);
+        GuestState lost = movingWithReplicaOf(7).edited(edit -> {
+            edit.replicas = Map.of("c", new Snapshot("of-b", 5, 1, Duration.ZERO, "b", NOW));
+            edit.outage = Outage.beginning(LogTimer.startingAfter(0));
+        });
+        ClusterState reinstated = Fold.apply(
+                Fold.apply(ClusterState.EMPTY, new GuestDeclared(Store.GUEST, lost.spec())).withGuest(lost),
+                new VolumeEvent.VolumeReinstated(Store.GUEST, "a", 6, Duration.ZERO));
+
+        carryOut(6, null, reinstated.guests().get(Store.GUEST));
+
+        assertThat(sent).as("%s", reports).extracting(Snapshot::epoch).containsExactly(6L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STARTED", "STOPPED"})
+    void aSnapshotThatCannotBeReadIsNoSignThatTheVolumeWentBack(RequestedState requested) throws Exception {
         store.snapshot(4, 7);
         Snapshot copied = store.snapshot(4, 8).snapshot();
         Files.writeString(store.guestFolder().resolve("snapshots/" + copied.id() + "/manifest"), "rotten");
         open();
         assertThat(store.driver.snapshots(Store.GUEST)).hasSize(1);
 
-        carryOut(4, null, movingWithReplicaOf(8).edited(edit -> edit.replicas = Map.of("b", copied)));
+        carryOut(4, null, movingWithReplicaOf(8).edited(edit -> {
+            edit.requested = requested;
+            edit.replicas = Map.of("b", copied);
+        }));
 
         assertThat(sent).as("%s", reports).extracting(Snapshot::sequence).containsExactly(9L);
     }

@@ -59,6 +59,7 @@ final class ModelNode implements AutoCloseable {
     }
 
     final Owner owner;
+    final Context cluster;
     final VolumeLayout layout;
     final DirectoryDriver driver;
     final MirrorStore mirrors;
@@ -78,6 +79,7 @@ final class ModelNode implements AutoCloseable {
     ModelNode(Path folder, Owner owner, Context cluster) throws IOException {
         String name = owner.node();
         this.owner = owner;
+        this.cluster = cluster;
         this.driver = DirectoryDriver.open(folder.resolve("volumes"), this::reached);
         this.layout = VolumeLayout.of(folder.resolve("volumes"), GUEST);
         this.mirrors = new MirrorStore(driver, GUEST);
@@ -101,7 +103,7 @@ final class ModelNode implements AutoCloseable {
                 floors,
                 _ -> receives::killAll,
                 cluster::guest);
-        this.lastIncrement = new LastIncrement(owner, driver, () -> cluster.clock(name), sender, this::report);
+        this.lastIncrement = new LastIncrement(owner, driver, () -> cluster.clock(name), sender, this::report, folder);
         this.branches = new FoundBranches(owner, driver, this::report);
         this.retention = new Retention(
                 driver,

@@ -60,7 +60,7 @@ final class ModelRun {
 
     /** Empty if it was dropped. */
     Optional<Snapshot> snapshot(Duration now, @Nullable String command) throws IOException {
-        long sequence = node.driver.nextSequence(GUEST, start.epoch());
+        long sequence = new SnapshotSequence(node.driver, GUEST, start.epoch()).next(node.cluster.guest(GUEST));
         // As the product's link does: a snapshot that was dropped leaves its cut to the next one.
         if (sequence > lastCut) {
             send(new Change().set(Change.Kind.CUT, sequence));

@@ -11,6 +11,9 @@ import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.message.ReplicaReport.ReplicationFailed;
 import dev.holdfast.core.message.ReplicaReport.SnapshotDropped;
 import dev.holdfast.core.message.ReplicaReport.SnapshotTaken;
+import dev.holdfast.core.state.GuestState;
+import dev.holdfast.core.volume.Snapshot;
+import dev.holdfast.host.file.FileTree;
 import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
@@ -19,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -47,6 +52,7 @@ class OwnedGuestTest {
     private OwnedGuest guest;
     private Store store;
     private volatile Pause pause = Pause.NOT_RUNNING;
+    private volatile Optional<GuestState> known = Optional.empty();
 
     @BeforeEach
     void begin() throws IOException {
@@ -82,7 +88,8 @@ class OwnedGuestTest {
                 return pause;
             }
         };
-        guest = new OwnedGuest(start(), OWNER, process, store.driver, now::get, reports::add,
+        SnapshotTaker taker = new SnapshotTaker(start(), OWNER, process, store.driver, now::get, reports::add, () -> known);
+        guest = new OwnedGuest(start(), OWNER, process, taker, now::get, reports::add,
                 peer -> new TargetFeed(Store.GUEST, OWNER, peer, HOUR, sender, reports::add, now::get), () -> { });
         guest.replicateTo(List.of("b"));
     }
@@ -100,6 +107,18 @@ class OwnedGuestTest {
         assertThat(taken.command()).isEqualTo("command-1");
         assertThat(taken.next()).as("the first by the plan").isGreaterThan(now.get());
         assertThat(sent.poll(1, TimeUnit.MINUTES)).isEqualTo("b 1");
+    }
+
+    @Test
+    void theNumbersGoOnAfterAPersonHasDeletedTheSnapshots() throws Exception {
+        guest.replicateNow("command-1");
+        Snapshot replica = next(SnapshotTaken.class).snapshot();
+        known = Optional.of(GuestState.declared(start().spec()).edited(edit -> edit.replicas = Map.of("b", replica)));
+        FileTree.delete(store.guestFolder().resolve("snapshots").resolve(replica.id()));
+
+        guest.replicateNow("command-2");
+
+        assertThat(next(SnapshotTaken.class).snapshot().sequence()).isEqualTo(2);
     }
 
     @Test

@@ -37,16 +37,25 @@ public final class FolderInUse {
      * @throws Damage if the folder or one of these files went away, or cannot be read
      */
     public synchronized void requirePresent(Collection<String> disks, Collection<String> firmware) throws IOException {
-        String now = String.valueOf(check.requireReadable());
-        identity = identity == null ? note.read().orElse(now) : identity;
-        if (!identity.equals(now)) {
-            throw new Damage(folder + " was replaced or unmounted while the guest ran");
+        try {
+            requireSameFolder();
+        } catch (Damage lost) {
+            Optional.ofNullable(identity).or(note::read).ifPresent(note::markLost);
+            throw lost;
         }
         for (String disk : disks) {
             requireDisk(disk);
         }
         for (String file : firmware) {
             requireFirmware(file);
+        }
+    }
+
+    private void requireSameFolder() throws IOException {
+        String now = String.valueOf(check.requireReadable());
+        identity = identity == null ? note.read().orElse(now) : identity;
+        if (!identity.equals(now)) {
+            throw new Damage(folder + " was replaced or unmounted while the guest ran");
         }
     }
 

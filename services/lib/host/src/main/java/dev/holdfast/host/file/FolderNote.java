@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FolderNote {
 
-    private final Path notes;
     private final Path file;
+    private final Path lostFile;
     private final String prefix;
 
     /** Touches no file yet. */
     public FolderNote(Path runFolder, String guest, long epoch) {
-        this.notes = runFolder.resolve("folders");
-        this.file = notes.resolve(guest);
+        this.file = runFolder.resolve("folders").resolve(guest);
+        this.lostFile = runFolder.resolve("lost-folders").resolve(guest);
         this.prefix = epoch + " ";
     }
 
@@ -28,17 +28,51 @@ public final class FolderNote {
     public void write(Path folder) {
         try {
             Files.deleteIfExists(file);
-            Object identity = new FolderCheck(folder).requireReadable();
-            Files.createDirectories(notes);
-            AtomicFile.replaceUnsynced(file, prefix + identity);
+            store(file, new FolderCheck(folder).requireReadable());
         } catch (IOException diskFull) {
             // The guest starts all the same, and is watched like one without a note.
         }
     }
 
+    /**
+     * For a run that has ended. A file system that is mounted again may have another device number, so only the inode counts.
+     *
+     * @throws Damage if the run has lost its folder, and another one is in its place
+     */
+    public void requireNoSubstitute(Path folder) throws IOException {
+        Optional<String> lost = read(lostFile);
+        if (lost.isPresent() && !inode(lost.get()).equals(inode(new FolderCheck(folder).requireReadable()))) {
+            throw new Damage(folder + " is not the folder in which the guest ran");
+        }
+    }
+
     Optional<String> read() {
+        return read(file);
+    }
+
+    /** Notes that the folder with this identity went away under the run. */
+    void markLost(String identity) {
         try {
-            return Optional.of(Files.readString(file))
+            if (read(lostFile).isEmpty()) {
+                store(lostFile, identity);
+            }
+        } catch (IOException diskFull) {
+            // The next check tries again.
+        }
+    }
+
+    private static String inode(Object identity) {
+        return identity.toString().replaceFirst("dev=[^,]*,", "");
+    }
+
+    private void store(Path note, Object identity) throws IOException {
+        Files.createDirectories(note.toAbsolutePath().getParent());
+        AtomicFile.replaceUnsynced(note, prefix + identity);
+    }
+
+    private Optional<String> read(Path note) {
+        try {
+            return Optional.of(Files.readString(note))
                     .filter(text -> text.startsWith(prefix))
                     .map(text -> text.substring(prefix.length()));
         } catch (IOException absent) {
