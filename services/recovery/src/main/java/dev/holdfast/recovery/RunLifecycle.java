@@ -315,6 +315,9 @@ final class RunLifecycle implements AutoCloseable {
             watched.watch().close();
             if (endedInOrder) {
                 watched.watch().endedInOrder();
+            } else {
+                // The report of the end must not wait for a disk that hangs.
+                Thread.ofPlatform().name("volume-last-look").daemon().start(watched.watch()::failed);
             }
         }
     }

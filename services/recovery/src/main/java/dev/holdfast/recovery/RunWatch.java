@@ -209,6 +209,15 @@ final class RunWatch implements AutoCloseable {
         return found;
     }
 
+    /** The run has failed, perhaps because it lost its folder since the last look. The check notes that. */
+    void failed() {
+        try {
+            folder.requirePresent(List.of(), List.of());
+        } catch (IOException lost) {
+            LOG.info("The run of {} has ended without its folder: {}", start.guest(), lost.getMessage());
+        }
+    }
+
     /** The run has ended in order. A program that has left its own folder empty may start with it again. */
     void endedInOrder() {
         if (start.spec().machine() != null) {

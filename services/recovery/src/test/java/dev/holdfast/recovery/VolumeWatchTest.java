@@ -245,7 +245,7 @@ class VolumeWatchTest {
     void aFolderThatTookThePlaceOfALostOneIsNotSaidToBeTheVolume() throws IOException, InterruptedException {
         givenARunOf(PROGRAM);
         Path away = Files.move(live, folder.resolve("x"));
-        look(2);
+        watch.failed();
         logDamage();
         Files.writeString(Files.createDirectory(live).resolve("pid"), "made anew by the program");
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Numbers the snapshots of a live volume under one epoch. A person may delete them to make room. The numbers must go on all the same,
+ * Numbers the snapshots of a live volume under one epoch. A person may delete them all to make room. The numbers must go on all the same,
  * because a replica with a higher number counts as newer than the volume.
  */
 @NullMarked
@@ -32,8 +32,8 @@ record SnapshotSequence(VolumeDriver driver, String volume, long epoch) {
                 .orElse(0);
     }
 
-    /** A rollback of a dataset destroys its later snapshots too. What it leaves must not outrank the replicas. */
+    /** A rollback by another program takes only the later snapshots away. What it leaves must not outrank the replicas. */
     private boolean mayBeRolledBack() throws IOException {
-        return driver.isAtomic() && !driver.snapshots(volume).isEmpty();
+        return !driver.snapshots(volume).isEmpty();
     }
 }

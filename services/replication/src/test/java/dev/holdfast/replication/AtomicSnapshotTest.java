@@ -8,8 +8,6 @@ import dev.holdfast.core.guest.ProbeSpec;
 import dev.holdfast.core.guest.ReplicationPolicy;
 import dev.holdfast.core.guest.VolumeKind;
 import dev.holdfast.core.message.ReplicaReport;
-import dev.holdfast.core.state.GuestState;
-import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.storage.directory.Store;
 import dev.holdfast.storage.volume.Pause;
@@ -19,7 +17,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -52,19 +49,6 @@ class AtomicSnapshotTest {
             assertThat(taken.pauseMs()).isZero();
             assertThat(done).containsExactly("freeze", "thaw");
         }
-    }
-
-    @Test
-    void aDatasetThatWasRolledBackDoesNotOutrankItsReplica() throws Exception {
-        Store store = Store.open(folder.resolve("a"));
-        store.driver.create(Store.GUEST);
-        Optional<GuestState> known = Optional.of(GuestState.declared(start().spec())
-                .edited(edit -> edit.replicas = Map.of("b", new Snapshot("replica", 1, 9, HOUR, "a", Store.LIFE))));
-        SnapshotSequence sequence = new SnapshotSequence(atomic(store.driver), Store.GUEST, 1);
-
-        assertThat(sequence.next(known)).as("all its snapshots were destroyed").isEqualTo(10);
-        store.snapshot(1, 3);
-        assertThat(sequence.next(known)).as("it went back to the third").isEqualTo(4);
     }
 
     private OwnedProcess running(BlockingQueue<String> done) {

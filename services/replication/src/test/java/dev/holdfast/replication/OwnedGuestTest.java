@@ -122,6 +122,18 @@ class OwnedGuestTest {
     }
 
     @Test
+    void aVolumeThatWentBackUnderItsGuestDoesNotOutrankItsReplica() throws Exception {
+        guest.replicateNow("command-1");
+        next(SnapshotTaken.class);
+        Snapshot replica = new Snapshot("later", 1, 9, HOUR, "a", Store.LIFE);
+        known = Optional.of(GuestState.declared(start().spec()).edited(edit -> edit.replicas = Map.of("b", replica)));
+
+        guest.replicateNow("command-2");
+
+        assertThat(next(SnapshotTaken.class).snapshot().sequence()).isEqualTo(2);
+    }
+
+    @Test
     void whatIsTakenGoesToTheNodesThatThereAreThen() throws Exception {
         guest.replicateTo(List.of("c"));
         guest.replicateNow("command-1");
