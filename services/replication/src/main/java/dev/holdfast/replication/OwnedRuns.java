@@ -47,7 +47,6 @@ final class OwnedRuns implements AutoCloseable {
     private final Retention retention;
     private final GuestPolicies policies;
     private final KeptSnapshots kept;
-    private final LastIncrement lastIncrement;
     private final Function<StartGuest, Placeholders> placeholders;
     // By storage name: a guest's name may pass to another guest.
     private final Map<String, OwnedGuest> owned = new ConcurrentHashMap<>();
@@ -80,7 +79,6 @@ final class OwnedRuns implements AutoCloseable {
         this.retention = retention;
         this.policies = retention.policies();
         this.kept = retention.kept();
-        this.lastIncrement = new LastIncrement(owner, driver, clock, sender, reports, guard.runFolder());
         this.placeholders = placeholders;
     }
 
@@ -210,7 +208,8 @@ final class OwnedRuns implements AutoCloseable {
             StateWait.await(node.peers());
             GuestState state = node.known().apply(order.guest()).orElse(null);
             BooleanSupplier isOvertaken = () -> waitingEpochs.getOrDefault(order.storageName(), 0L) > order.epoch();
-            lastIncrement.carryOut(order, started.get(order.storageName()), state, () -> mayRun(order), isOvertaken);
+            new LastIncrement(owner, driver, clock, sender, reports, guard.runFolder())
+                    .carryOut(order, started.get(order.storageName()), state, () -> mayRun(order), isOvertaken);
             retention.onOwner(order.guest(), order.storageName());
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
