@@ -12,6 +12,7 @@ import dev.holdfast.host.file.FolderNote;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.storage.promotion.ExpectedContent;
 import dev.holdfast.storage.promotion.LiveVolumeAge;
+import dev.holdfast.storage.promotion.SnapshotSequence;
 import dev.holdfast.storage.volume.Pause;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;

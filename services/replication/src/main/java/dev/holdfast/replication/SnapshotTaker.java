@@ -7,6 +7,7 @@ import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.host.file.FolderInUse;
 import dev.holdfast.qemu.command.MachineFiles;
 import dev.holdfast.replication.mirror.RunSnapshots;
+import dev.holdfast.storage.promotion.SnapshotSequence;
 import dev.holdfast.storage.volume.CheckedPause;
 import dev.holdfast.storage.volume.Failure;
 import dev.holdfast.storage.volume.Pause;

@@ -10,6 +10,7 @@ import dev.holdfast.core.volume.Snapshot;
 import dev.holdfast.storage.manifest.Blocks;
 import dev.holdfast.storage.mirror.Change;
 import dev.holdfast.storage.mirror.WriteLog;
+import dev.holdfast.storage.promotion.SnapshotSequence;
 import dev.holdfast.storage.volume.SnapshotOutcome;
 import dev.holdfast.storage.volume.SnapshotRequest;
 import java.io.ByteArrayInputStream;

@@ -1,4 +1,4 @@
-package dev.holdfast.replication;
+package dev.holdfast.storage.promotion;
 
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.volume.Snapshot;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.NullMarked;
  * because a replica with a higher number counts as newer than the volume.
  */
 @NullMarked
-record SnapshotSequence(VolumeDriver driver, String volume, long epoch) {
+public record SnapshotSequence(VolumeDriver driver, String volume, long epoch) {
 
     /** @param known the guest as the log shows it, if that was read */
-    long next(Optional<GuestState> known) throws IOException {
+    public long next(Optional<GuestState> known) throws IOException {
         long next = driver.nextSequence(volume, epoch);
         long logged = known.map(this::lastLogged).orElse(0L);
         return next > logged || mayBeRolledBack() ? next : logged + 1;
