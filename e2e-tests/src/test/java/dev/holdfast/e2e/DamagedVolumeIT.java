@@ -52,12 +52,7 @@ class DamagedVolumeIT {
         try (TestCluster started = TestCluster.withDatabase("replaced", Duration.ofSeconds(2))) {
             cluster = started;
             String node = cluster.owner();
-            Path live = live(node);
-            replicateMarker(node);
-            cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
-            Files.move(live, live.resolveSibling("x"));
-            Files.createDirectory(live);
-            await("the volume is found replaced", guest -> guest.isDamagedOn(node));
+            replaceFolderUnderItsGuest(node);
 
             cluster.holdfast(ExitCode.OK, "node", "reload", node);
             cluster.awaitCalmNodes();
@@ -113,12 +108,8 @@ class DamagedVolumeIT {
         try (TestCluster started = TestCluster.withDatabase("substitute", Duration.ofSeconds(2))) {
             cluster = started;
             String node = cluster.owner();
-            Path live = live(node);
-            replicateMarker(node);
-            cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
-            Files.move(live, live.resolveSibling("x"));
-            Files.writeString(Files.createDirectory(live).resolve("marker"), "substitute");
-            await("the volume is found replaced", guest -> guest.isDamagedOn(node));
+            replaceFolderUnderItsGuest(node);
+            Files.writeString(live(node).resolve("marker"), "substitute");
             long epoch = cluster.epoch();
 
             cluster.guestProcesses(node).forEach(process -> cluster.signal(process, "KILL"));
@@ -152,6 +143,16 @@ class DamagedVolumeIT {
             cluster.awaitAnsweringElsewhere(node);
             assertThat(live(cluster.owner()).resolve("marker")).hasContent("after the deletion");
         }
+    }
+
+    /** The guest may lose nothing, so it runs on. */
+    private void replaceFolderUnderItsGuest(String node) throws IOException {
+        Path live = live(node);
+        replicateMarker(node);
+        cluster.holdfast(ExitCode.OK, "guest", "set", cluster.database(), "maxDataLoss=0s");
+        Files.move(live, live.resolveSibling("x"));
+        Files.createDirectory(live);
+        await("the volume is found replaced", guest -> guest.isDamagedOn(node));
     }
 
     private void replicateMarker(String node) throws IOException {
