@@ -124,11 +124,12 @@ class CrashThenDeathIT {
                         .isPresent());
         String owner = before.lastWriter().node();
         type("echo broken > /disk/chart; sync");
-        cluster.holdfast(0, "guest", "stop", machine.name());
-        machine.await("it has stopped", guest -> guest.runners().isEmpty());
 
+        // The node dies first. Otherwise the last copy of the stop may reach the mirror, and the write log would go on from that.
         machine.power().cut(owner);
+        cluster.holdfast(0, "guest", "stop", machine.name());
         machine.confirmOff(owner);
+        machine.await("it has stopped", guest -> guest.runners().isEmpty());
         cluster.holdfast(0, "guest", "rollback", machine.name(), "whole", "--yes");
         cluster.holdfast(0, "guest", "start", machine.name());
 
