@@ -125,7 +125,8 @@ class CrashThenDeathIT {
         String owner = before.lastWriter().node();
         type("echo broken > /disk/chart; sync");
 
-        // The node dies first. Otherwise the last copy of the stop may reach the mirror, and the write log would go on from that.
+        // The node dies first. Otherwise the last copy of the stop may reach the mirror, and the write log would go on
+        // from that.
         machine.power().cut(owner);
         cluster.holdfast(0, "guest", "stop", machine.name());
         machine.confirmOff(owner);
