@@ -1,5 +1,6 @@
 package dev.holdfast.e2e;
 
+import dev.holdfast.core.decide.membership.PromiseRules;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.view.ExitCode;
@@ -60,7 +61,7 @@ final class AdminHosts {
             return;
         }
         if (cluster.machines().config().datasetOf(node).isEmpty()) {
-            cluster.awaitLiveness(node, Liveness.STOPPED);
+            awaitOff(cluster, node);
             admin.require("fence", "confirm", node, "--why", "test");
             cluster.awaitLiveness(node, Liveness.FENCED);
             admin.require("node", "replace", node);
@@ -68,6 +69,17 @@ final class AdminHosts {
         }
         start(node);
         admin.await("three brokers vote", () -> voters() == NODES.size());
+    }
+
+    /** A node's stop is on the log before the others report that its guard is silent. Until then {@code fence confirm} is refused. */
+    static void awaitOff(TestCluster cluster, String node) {
+        cluster.awaitLiveness(node, Liveness.STOPPED);
+        cluster.await(
+                "no guard hears " + node,
+                Administrator.TIMEOUT,
+                () -> cluster.state()
+                        .filter(state -> PromiseRules.hearing(state, node).isEmpty())
+                        .isPresent());
     }
 
     private void start(String node) {

@@ -11,7 +11,6 @@ import dev.holdfast.core.event.NodeEvent.NodeFenced;
 import dev.holdfast.core.guest.RequestedState;
 import dev.holdfast.core.message.OperatorCommand;
 import dev.holdfast.core.state.GuestPhase;
-import dev.holdfast.core.state.Liveness;
 import dev.holdfast.view.ExitCode;
 import dev.holdfast.view.browser.Browser;
 import dev.holdfast.view.read.Occurrence;
@@ -181,7 +180,7 @@ class ConsoleActsIT {
                                 && guest.runners().isEmpty())
                         .isPresent());
         cluster.holdfast(ExitCode.OK, "node", "stop", node);
-        cluster.awaitLiveness(node, Liveness.STOPPED);
+        AdminHosts.awaitOff(cluster, node);
     }
 
     private PromoteReplica promotedAsSeen(String why, String lost) {
