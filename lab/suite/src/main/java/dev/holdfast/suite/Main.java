@@ -114,10 +114,11 @@ public final class Main {
         }
         Unit unit = units.named(options.words.getFirst());
         ResultFile results = results();
-        results.save(results.of(unit)
-                .filter(result -> result.unexplained().isPresent())
-                .orElseThrow(() -> new BadInput(unit.name() + " has no failure without a cause"))
-                .explained(options.words.getLast()));
+        results.update(
+                unit,
+                earlier -> earlier.filter(result -> result.unexplained().isPresent())
+                        .orElseThrow(() -> new BadInput(unit.name() + " has no failure without a cause"))
+                        .explained(options.words.getLast()));
         return say("suite: noted. Commit " + ResultFile.PATH);
     }
 

@@ -76,8 +76,7 @@ final class Suite {
         Path log = repository.file("target/suite/" + unit.name() + ".log");
         CommandRun.Ending ending = CommandRun.run(unit, repository.root(), log, out);
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        Result result = Result.after(results.of(unit), unit.name(), commit, now, ending);
-        results.save(result);
+        Result result = results.update(unit, earlier -> Result.after(earlier, unit.name(), commit, now, ending));
         out.accept(unit.name() + " " + result.outcome().name().toLowerCase(Locale.ROOT) + " after "
                 + Durations.text(result.took()) + (result.note().isEmpty() ? "" : ": " + result.note()));
         if (result.outcome() == Outcome.FAILED) {

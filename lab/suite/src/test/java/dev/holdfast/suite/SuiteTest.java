@@ -97,6 +97,20 @@ class SuiteTest {
     }
 
     @Test
+    void aResultThatIsSavedWhileAnotherUnitRunsIsKept() throws Exception {
+        Checkout checkout = checkout("""
+                quick | 1m | one | true
+                slow  | 1m | two | cp target/saved infra/ci/results.tsv
+                """);
+        checkout.suite("quick");
+        Files.move(checkout.root().resolve(ResultFile.PATH), checkout.root().resolve("target/saved"));
+
+        checkout.suite("slow");
+
+        assertThat(checkout.suite("--status").text()).contains("quick passed", "slow passed");
+    }
+
+    @Test
     void aPassHoldsUntilAPathThatTheUnitCoversChanges() throws Exception {
         Checkout checkout = checkout(TWO_UNITS);
         checkout.suite("--for", "60m");
