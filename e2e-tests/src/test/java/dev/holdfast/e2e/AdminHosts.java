@@ -1,9 +1,11 @@
 package dev.holdfast.e2e;
 
 import dev.holdfast.core.decide.membership.PromiseRules;
+import dev.holdfast.core.state.ClusterState;
 import dev.holdfast.core.state.GuestState;
 import dev.holdfast.core.state.Liveness;
 import dev.holdfast.view.ExitCode;
+import dev.holdfast.view.overview.OverviewReader;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -71,15 +73,20 @@ final class AdminHosts {
         admin.await("three brokers vote", () -> voters() == NODES.size());
     }
 
-    /** A node's stop is on the log before the others report that its guard is silent. Until then {@code fence confirm} is refused. */
+    /**
+     * A node's stop is on the log before the others report that its guard is silent, and until then {@code fence confirm} is refused.
+     * Only their heartbeats tell: the published state changes with the next decision.
+     */
     static void awaitOff(TestCluster cluster, String node) {
         cluster.awaitLiveness(node, Liveness.STOPPED);
-        cluster.await(
-                "no guard hears " + node,
-                Administrator.TIMEOUT,
-                () -> cluster.state()
-                        .filter(state -> PromiseRules.hearing(state, node).isEmpty())
-                        .isPresent());
+        cluster.await("no guard hears " + node, Administrator.TIMEOUT, () -> {
+            try {
+                ClusterState state = OverviewReader.readCopies(cluster.access()).state();
+                return PromiseRules.hearing(state, node).isEmpty();
+            } catch (RuntimeException noQuorum) {
+                return false;
+            }
+        });
     }
 
     private void start(String node) {
