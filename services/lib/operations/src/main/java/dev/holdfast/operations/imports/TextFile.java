@@ -16,7 +16,7 @@ public final class TextFile {
 
     /** Real ones have some kilobytes. */
     private static final int MOST_BYTES = 8 << 20;
-    private static final Pattern DECLARED = Pattern.compile("\\A\\s*<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z0-9._-]+)[\"']");
+    private static final Pattern DECLARED = Pattern.compile("\\A\\s*<\\?xml[^>]*encoding\\s*=\\s*[\"'](\\p{Alnum}[\\w.-]*)[\"']");
 
     private TextFile() {}
 

@@ -114,6 +114,15 @@ class DescriptionsTest {
         proxmox(PROXMOX.getBytes(Charset.forName("windows-1252")));
     }
 
+    @Test
+    void aTextThatDeclaresNoKnownEncodingIsReadAsWesternEuropean() {
+        for (String declared : new String[] {"unknown", "-8", ".utf8", "_", "UTF-8"}) {
+            String text = "<?xml version='1.0' encoding='" + declared + "'?><name>B\u00fcro</name>";
+
+            assertThat(TextFile.decode(text.getBytes(StandardCharsets.ISO_8859_1))).isEqualTo(text);
+        }
+    }
+
     private ForeignMachine proxmox(byte[] text) throws IOException {
         Path file = Files.write(folder.resolve("100.conf"), text);
         return ProxmoxFile.read(file, new DiskFiles(Map.of("scsi0", Path.of("/disks/0.raw"), "scsi1", Path.of("/disks/1.qcow2"))))
