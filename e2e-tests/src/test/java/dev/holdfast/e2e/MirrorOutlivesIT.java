@@ -20,6 +20,7 @@ import dev.holdfast.qemu.monitor.MachineSockets;
 import dev.holdfast.setup.local.NodeProcess;
 import dev.holdfast.storage.mirror.MirrorStore;
 import dev.holdfast.view.overview.TransfersUnderWay;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,6 +85,7 @@ class MirrorOutlivesIT {
     @Test
     @Order(1)
     void itWritesOnThroughAStallAndKeepsItsMirrorThroughAPauseMeanwhile() throws Exception {
+        String owner = cluster.owner();
         Mirror before = guest().mirror();
         List<ProcessIdentity> qemu = qemu();
         Path log = cluster.processes()
@@ -93,13 +95,7 @@ class MirrorOutlivesIT {
                 .resolve(MirrorStore.FOLDER + "/vm/" + before.epoch() + "-" + before.generation());
         long begun = System.nanoTime();
 
-        for (String from : MachineUnderLoad.NODES) {
-            for (String to : MachineUnderLoad.NODES) {
-                if (!from.equals(to)) {
-                    cluster.processes().links().cut(from, to, Traffic.KAFKA);
-                }
-            }
-        }
+        stallTheLog();
         Waiting.pause(STALL);
         awaitRows();
         say("a stall of " + STALL.toSeconds() + " s", begun);
@@ -108,15 +104,38 @@ class MirrorOutlivesIT {
                 .hasSizeLessThanOrEqualTo(3);
         begun = System.nanoTime();
         // A cut of the links would lose bytes for good, unlike a real network.
-        NativeCalls.signal(MirrorKillsIT.mirrorProcess(cluster, before.node()), NativeCalls.SIGSTOP);
+        cluster.processes().links().delay(owner, before.node(), GAP);
         Waiting.pause(GAP);
-        NativeCalls.signal(MirrorKillsIT.mirrorProcess(cluster, before.node()), NativeCalls.SIGCONT);
+        cluster.processes().links().delay(owner, before.node(), Duration.ZERO);
+        // What is under way keeps its delay.
+        Waiting.pause(GAP);
         awaitRows();
+        assertThat(cluster.load().gapOf(begun))
+                .as("its writes waited for the mirror")
+                .isPresent();
         say("a pause of its mirror for " + GAP.toSeconds() + " s", begun);
         cluster.healLinks();
 
         awaitProtected();
         assertThat(guest().mirror()).isEqualTo(before);
+        assertThat(qemu()).isEqualTo(qemu);
+        expectEveryRow();
+    }
+
+    @Test
+    @Order(2)
+    void itLosesNoRowIfItsMirrorsProcessHangsInAStall() throws Exception {
+        Mirror before = guest().mirror();
+        List<ProcessIdentity> qemu = qemu();
+        ProcessIdentity hung = MirrorKillsIT.mirrorProcess(cluster, before.node());
+        stallTheLog();
+
+        NativeCalls.signal(hung, NativeCalls.SIGSTOP);
+
+        cluster.await("its node has killed the process", PATIENCE, () -> !hung.isAlive());
+        cluster.healLinks();
+        await("its mirror has ended", guest -> guest.mirror().generation() > before.generation());
+        awaitProtected();
         assertThat(qemu()).isEqualTo(qemu);
         expectEveryRow();
     }
@@ -205,6 +224,16 @@ class MirrorOutlivesIT {
                 .returns(mirror, GuestEvent.PromoteReplica::mirror)
                 .returns(Duration.ZERO, GuestEvent.PromoteReplica::dataLoss);
         expectEveryRow();
+    }
+
+    private void stallTheLog() throws IOException {
+        for (String from : MachineUnderLoad.NODES) {
+            for (String to : MachineUnderLoad.NODES) {
+                if (!from.equals(to)) {
+                    cluster.processes().links().cut(from, to, Traffic.KAFKA);
+                }
+            }
+        }
     }
 
     /** Kills the Java of that node, and waits until the same QEMU is mirrored again. */
