@@ -22,6 +22,10 @@ import org.junit.jupiter.api.Test;
 class KvmIT {
     private static final String OLDER_PROCESSOR = "EPYC,+svm,+npt,-avx2,-bmi1,-bmi2,-adx,-fma,-f16c";
 
+    /** Checking classes and optimising them takes minutes on those hosts. The mirror process has 45 s to start, and inherits these. */
+    private static final String QUICK_START =
+            "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1";
+
     /**
      * The arguments are the shared folder, the node, its address and the command. VMs are pinned to processor 1, and a
      * paused one exists all the time. Both avoid faults of the emulator: see docs/testing.md.
@@ -109,11 +113,9 @@ class KvmIT {
                 List.of("../../infra/ci/emulated-host", "--write", shared, "--cpu", cpu, "--memory", "3072"));
         command.addAll(List.of("--cpus", "2"));
         Stream.of(network.split("\\s+")).forEach(argument -> command.addAll(List.of("--qemu", argument)));
-        command.addAll(List.of(
-                "--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102", "java"));
-        // Checking classes takes minutes there.
-        command.addAll(List.of(
-                "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Dholdfast.patience=600"));
+        command.addAll(
+                List.of("--", "bash", "-ec", ON_HOST, shared, node, node.equals("a") ? "10.0.2.101" : "10.0.2.102"));
+        command.addAll(List.of("env", "JAVA_TOOL_OPTIONS=" + QUICK_START, "java", "-Dholdfast.patience=600"));
         // A pause of Java that takes 3 s ends the mirror.
         command.addAll(List.of("-Xlog:async", "-Xlog:gc,safepoint:file=" + shared + "/pauses-" + node + ":utctime"));
         nodes.start(
