@@ -5,6 +5,8 @@
 set -euo pipefail
 node=$1 address=$2 shared=$3
 unset JAVA_HOME
+# Checking classes takes minutes here.
+export JAVA_TOOL_OPTIONS='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
 
 # Both avoid faults of the emulator: see docs/testing.md.
 qemu=/usr/bin/qemu-system-x86_64

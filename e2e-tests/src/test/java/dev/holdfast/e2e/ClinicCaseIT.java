@@ -59,6 +59,8 @@ class ClinicCaseIT {
                 .strip();
         makeCluster();
         HOSTS.keySet().forEach(this::switchOn);
+        // A command's Java would take a fifth of the processors from the hosts while they start.
+        await("both guards are armed", "[ $(grep -l 'armed for' %s/logs-*/guard.log | wc -l) = 2 ]".formatted(SHARED));
         await(
                 "both hosts, with their watchdogs",
                 "[ $(%sstatus | grep -cE '^[de] +live.*i6300ESB') = 2 ]".formatted(HOLDFAST));
