@@ -26,7 +26,9 @@ final class LimitedRead {
     byte[] bytes(Duration atMost) throws IOException {
         try {
             return read.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (TimeoutException e) {
+            throw new IOException("the output of a command did not end within " + atMost.toSeconds() + " s", e);
+        } catch (ExecutionException e) {
             throw new IOException("the output of a command could not be read: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
