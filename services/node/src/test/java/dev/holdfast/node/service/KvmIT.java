@@ -3,6 +3,8 @@ package dev.holdfast.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.config.ClusterConfig;
+import dev.holdfast.core.message.OperatorCommand;
+import dev.holdfast.core.message.ReplicaReport;
 import dev.holdfast.core.node.Processor;
 import dev.holdfast.qemu.command.MachineProgram;
 import java.io.IOException;
@@ -21,6 +23,9 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class KvmIT {
     private static final String OLDER_PROCESSOR = "EPYC,+svm,+npt,-avx2,-bmi1,-bmi2,-adx,-fma,-f16c";
+
+    /** The machine's disk has less data than this. */
+    private static final long MEMORY_BYTES = 128L << 20;
 
     /** Checking classes and optimising them takes minutes on those hosts. The mirror process has 45 s to start, and inherits these. */
     private static final String QUICK_START =
@@ -82,7 +87,7 @@ class KvmIT {
         try (MachineClient client = new MachineClient(nodes, port, Duration.ofSeconds(2))) {
             nodes.awaitSettledOn("a");
             for (String node : List.of("b", "a")) {
-                nodes.migrateTo(node);
+                migrate(nodes, client, node);
                 int rows = client.assertSameBootAndAllRows(nodes);
                 System.out.printf("measured: on %s with %s, the same boot and all %d rows%n", node, cpu, rows);
                 assertThat(Files.readAllLines(nodes.shared().resolve("processes-" + node)))
@@ -91,6 +96,19 @@ class KvmIT {
             }
             return client.boot();
         }
+    }
+
+    /** The start of QEMU can hold an emulated host up for longer than a mirror may take. So the rows go on only with the memory. */
+    private static void migrate(TwoNodes nodes, MachineClient client, String target)
+            throws IOException, InterruptedException {
+        client.setPaused(true);
+        nodes.ask(new OperatorCommand.Switchover("vm", target, false, 0, true));
+        nodes.await(
+                "its memory on the way to " + target,
+                () -> nodes.messages(ReplicaReport.TransferUnderWay.class).stream()
+                        .anyMatch(sent -> sent.target().equals(target) && sent.total() > MEMORY_BYTES));
+        client.setPaused(false);
+        nodes.awaitSettledOn(target);
     }
 
     /** A second card of a takes that port to its bridge, and so to the machine wherever it runs. */

@@ -21,6 +21,7 @@ final class MachineClient implements AutoCloseable {
     private final int port;
     private final List<String> kept = new CopyOnWriteArrayList<>();
     private final List<String> first;
+    private volatile boolean paused;
     private volatile boolean closed;
 
     MachineClient(TwoNodes nodes, int port, Duration between) throws IOException, InterruptedException {
@@ -33,12 +34,18 @@ final class MachineClient implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> {
             for (int row = 0; !closed; row++) {
                 String text = "row" + row;
-                get("add?" + text)
-                        .filter(answer -> answer.contains("kept " + text))
-                        .ifPresent(_ -> kept.add(text));
+                if (!paused) {
+                    get("add?" + text)
+                            .filter(answer -> answer.contains("kept " + text))
+                            .ifPresent(_ -> kept.add(text));
+                }
                 LockSupport.parkNanos(between.toNanos());
             }
         });
+    }
+
+    void setPaused(boolean paused) {
+        this.paused = paused;
     }
 
     /** The lines of /cgi-bin/boot. */
