@@ -118,6 +118,8 @@ final class SoakGuests implements AutoCloseable {
         await(MIRRORED, "answers where its disk is", GuestFindings::answers);
         // No proofs: its witness would take their QEMU for a second run.
         operator.declare(spec.with(GuestSpec::backup, backups(null))).orFailed();
+        // Until then two mirror processes start, which on a slow host leave this client too little of the processors.
+        await(MIRRORED, "is mirrored", guest -> guest.completeMirror().isPresent());
     }
 
     private void addDatabase(GuestSpec usual) {
