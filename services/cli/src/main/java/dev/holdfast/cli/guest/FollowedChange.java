@@ -6,8 +6,8 @@ import dev.holdfast.cli.verb.GuestChange;
 import dev.holdfast.cli.verb.RunsOnNode;
 import dev.holdfast.operations.guest.FollowedRun;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.PatientState;
 import dev.holdfast.view.read.ClusterAccess;
-import dev.holdfast.view.read.StateReader;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
 
@@ -28,7 +28,7 @@ abstract class FollowedChange extends GuestChange implements RunsOnNode {
         Change.show(screen(), answer);
         String effect;
         try (TransferProgress progress = new TransferProgress(screen(), true)) {
-            effect = await(new FollowedRun(new StateReader(access)::state, guest, progress));
+            effect = await(new FollowedRun(PatientState.showing(access, progress), guest, progress));
         }
         return done(effect, Change.fields(answer));
     }

@@ -11,6 +11,7 @@ import dev.holdfast.core.text.PlainText;
 import dev.holdfast.operations.OperationContext;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.operations.request.Operator;
+import dev.holdfast.operations.request.PatientState;
 import dev.holdfast.view.Failure;
 import dev.holdfast.view.cost.Cost;
 import dev.holdfast.view.cost.Restarts;
@@ -27,9 +28,6 @@ import java.util.stream.Collectors;
 public record PlannedWork(OperationContext context) {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-
-    /** A node that goes down takes its broker along. */
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
 
     public Operator.Answer ask(OperatorCommand.PlanRequest request) {
         if (!context.operator().canAsk(request)) {
@@ -176,15 +174,8 @@ public record PlannedWork(OperationContext context) {
         }
     }
 
+    /** A node that goes down takes its broker along. */
     private ClusterState read() {
-        for (long begun = System.nanoTime(); ; Waiting.pause(BETWEEN_LOOKS)) {
-            try {
-                return new StateReader(context.access()).state();
-            } catch (RuntimeException silent) {
-                if (System.nanoTime() - begun > LONGEST_SILENCE.toNanos()) {
-                    throw silent;
-                }
-            }
-        }
+        return new PatientState(context.access(), () -> {}).get();
     }
 }
