@@ -1,7 +1,7 @@
 package dev.holdfast.operations.request;
 
+import dev.holdfast.backup.Progress;
 import dev.holdfast.core.state.ClusterState;
-import dev.holdfast.operations.ProgressListener;
 import dev.holdfast.operations.local.Waiting;
 import dev.holdfast.view.read.ClusterAccess;
 import dev.holdfast.view.read.StateReader;
@@ -34,7 +34,7 @@ public final class PatientState implements Supplier<ClusterState> {
     }
 
     /** Shows the wait as a step of that progress. */
-    public static PatientState showing(ClusterAccess access, ProgressListener.Transfer progress) {
+    public static PatientState showing(ClusterAccess access, Progress progress) {
         return new PatientState(access, () -> progress.at("Waiting for the log to answer", 0, 0));
     }
 
