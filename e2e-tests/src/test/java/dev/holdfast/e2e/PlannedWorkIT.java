@@ -75,7 +75,9 @@ class PlannedWorkIT {
         }
         awaitStatus("its UPS does not answer");
 
-        assertThat(cluster.events(GuestEvent.StopGuest.class))
+        List<GuestEvent.StopGuest> stops = cluster.events(GuestEvent.StopGuest.class);
+        assertThat(stops)
+                .as("%s", stops.stream().map(GuestEvent.StopGuest::summary).toList())
                 .extracting("guest")
                 .hasSize(3)
                 .startsWith("web");

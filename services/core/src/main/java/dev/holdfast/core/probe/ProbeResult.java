@@ -13,7 +13,15 @@ public sealed interface ProbeResult {
     record Refusing(String reason) implements ProbeResult {
     }
 
-    /** It is silent, or says that it is not well; {@code reason} is one line for people. */
-    record Failing(String reason) implements ProbeResult {
+    /**
+     * It is silent, or says that it is not well.
+     *
+     * @param reason one line for people
+     * @param waitedPart the part of its time, from 0 to 1, in which the probe's own program waited for a processor or a disk
+     */
+    record Failing(String reason, double waitedPart) implements ProbeResult {
+        public Failing(String reason) {
+            this(reason, 0);
+        }
     }
 }

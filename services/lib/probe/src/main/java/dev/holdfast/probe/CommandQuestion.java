@@ -6,6 +6,7 @@ import dev.holdfast.host.process.Account;
 import dev.holdfast.host.process.AccountLookup;
 import dev.holdfast.host.process.ShortCommand;
 import dev.holdfast.host.process.ShortCommand.Failure;
+import dev.holdfast.host.process.WaitMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +28,8 @@ final class CommandQuestion implements Callable<Void> {
     private final RunAs runAs;
     private Account account;
     private Map<String, String> ofAccount = Map.of();
+    /** Of the last call's program; 0 while that is being started. */
+    private volatile long pid;
 
     /** @param runAs null for the node's own account */
     CommandQuestion(List<String> command, Map<String, String> environment, RunAs runAs) {
@@ -37,6 +40,7 @@ final class CommandQuestion implements Callable<Void> {
 
     @Override
     public Void call() throws IOException {
+        pid = 0;
         try {
             lookUpAccount();
         } catch (IOException | InvalidGuestSpec unknown) {
@@ -44,7 +48,8 @@ final class CommandQuestion implements Callable<Void> {
         }
         Map<String, String> all = new HashMap<>(ofAccount);
         all.putAll(environment);
-        Failure failure = ShortCommand.failure(command.getFirst(), account, command, all, LONGEST).orElse(null);
+        Failure failure = ShortCommand.failure(command.getFirst(), account, command, all, LONGEST, started -> pid = started)
+                .orElse(null);
         if (failure != null) {
             throw switch (failure.status()) {
                 case REFUSED -> new Refused(failure.reason());
@@ -53,6 +58,12 @@ final class CommandQuestion implements Callable<Void> {
             };
         }
         return null;
+    }
+
+    /** The part of the unfinished call, which began that long ago, in which the host has kept its program from asking. */
+    double waitedPart(Duration age) {
+        long started = pid;
+        return started == 0 ? 1 : new WaitMeter().sinceStart(started, age).toNanos() / (double) Math.max(1, age.toNanos());
     }
 
     /** Once for each start of the guest: the answers may come from a slow directory service. */

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks one guest once whether it answers. */
 public final class Probe {
@@ -96,11 +97,17 @@ public final class Probe {
 
     static ProbeResult ask(Deadline deadline, Callable<?> question, Duration timeout) throws InterruptedException {
         long begun = System.nanoTime();
+        AtomicReference<Double> waitedPart = new AtomicReference<>(0.0);
         try {
-            deadline.call(question, timeout);
+            deadline.call(question, timeout, () -> {
+                // Only a command asks with less priority than the node has.
+                if (question instanceof CommandQuestion command) {
+                    waitedPart.set(command.waitedPart(Duration.ofNanos(System.nanoTime() - begun)));
+                }
+            });
             return new ProbeResult.Answering(Duration.ofNanos(System.nanoTime() - begun));
         } catch (TimeoutException late) {
-            return new ProbeResult.Failing("no answer within %d ms".formatted(timeout.toMillis()));
+            return new ProbeResult.Failing("no answer within %d ms".formatted(timeout.toMillis()), waitedPart.get());
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof OutOfMemoryError) {
                 return TOO_LARGE;

@@ -227,6 +227,16 @@ public class ProbeTest {
                 .startsWith("the probe cannot run on this node").contains("/no/such/program");
     }
 
+    @Test
+    void aCommandThatGetsTooLittleOfAProcessorSaysSo() throws Exception {
+        Probe fourOnOneProcessor = command(SHORT, """
+                taskset -pc "$(cut -d ' ' -f 39 /proc/$$/stat)" $$
+                for each in 1 2 3 4; do (while :; do :; done) & done
+                wait""");
+
+        assertThat(assertInstanceOf(ProbeResult.Failing.class, fourOnOneProcessor.ask()).waitedPart()).isBetween(0.5, 1.0);
+    }
+
     private static Probe command(ProbeTiming timing, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of("sh", "-c", script));
         command.addAll(List.of(arguments));

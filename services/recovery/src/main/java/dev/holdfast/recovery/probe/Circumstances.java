@@ -52,14 +52,14 @@ final class Circumstances {
     List<ProbeInput> of(ProbeResult result, long begun, long ended, Duration timeout) throws InterruptedException {
         long before = lastEnd;
         lastEnd = ended;
-        if (!(result instanceof ProbeResult.Failing)) {
+        if (!(result instanceof ProbeResult.Failing failure)) {
             excuse.answered();
             resetsTold = resetsBeforeProbe;
             diskBytes = OptionalLong.empty();
             return List.of(new ProbeInput.Probed(result, 1));
         }
         List<ProbeInput> inputs = new ArrayList<>();
-        double excused = excuse.ofFailure(begun, ended, timeout);
+        double excused = excuse.ofFailure(begun, ended, timeout, failure.waitedPart());
         long paused = Math.max(pauses.between(before, ended).toNanos(), (long) (excused * (ended - before)));
         inputs.add(new ProbeInput.Paused(Duration.ofNanos(paused)));
         if (machine != null) {

@@ -36,7 +36,8 @@ final class NodeExcuse {
         return isWithoutLog;
     }
 
-    double ofFailure(long begun, long ended, Duration timeout) {
+    /** @param probeWaitedPart how far the probe's own program waited for the host, which an idle guest never does */
+    double ofFailure(long begun, long ended, Duration timeout, double probeWaitedPart) {
         if (!hasLooked || ended - lookedAt >= BETWEEN_LOOKS) {
             look(ended);
         }
@@ -46,7 +47,8 @@ final class NodeExcuse {
         if (ended - begun > timeout.plus(LATE).toNanos()) {
             return MOST;
         }
-        return waitedPart < LEAST ? 0 : Math.min(waitedPart, MOST);
+        double waited = Math.max(waitedPart, probeWaitedPart);
+        return waited < LEAST ? 0 : Math.min(waited, MOST);
     }
 
     /** The first look of a silence only begins the measurement. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CircumstancesTest {
     private static final ProbeTiming TIMING = ProbeTiming.DEFAULT;
     private static final int NEVER = 1000;
+    private static final ProbeResult SILENT = new ProbeResult.Failing("silent");
 
     @TempDir
     private Path run;
@@ -37,8 +38,18 @@ class CircumstancesTest {
         NodeSigns node = new NodeSigns(
                 () -> withoutLog, since -> since.multipliedBy(waitedPercent).dividedBy(100));
 
-        assertThat(failuresUntilDown(node, Duration.ofMillis(probeMs), ProbeState.Phase.ANSWERING))
+        assertThat(failuresUntilDown(node, SILENT, Duration.ofMillis(probeMs), ProbeState.Phase.ANSWERING))
                 .as(why)
+                .isBetween(failures, failures + failures / 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, 3", "0.5, 6", "1, 30"})
+    void anIdleGuestIsNotBlamedForTheWaitsOfItsProbe(double waitedPart, int failures) throws InterruptedException {
+        NodeSigns idleGuest = new NodeSigns(() -> false, _ -> Duration.ZERO);
+        ProbeResult late = new ProbeResult.Failing("late", waitedPart);
+
+        assertThat(failuresUntilDown(idleGuest, late, TIMING.timeout(), ProbeState.Phase.ANSWERING))
                 .isBetween(failures, failures + failures / 20);
     }
 
@@ -46,11 +57,12 @@ class CircumstancesTest {
     void aStartThatWaitsForTheHostHasLonger() throws InterruptedException {
         NodeSigns node = new NodeSigns(() -> false, since -> since.dividedBy(2));
 
-        assertThat(failuresUntilDown(node, TIMING.timeout(), ProbeState.Phase.STARTING))
+        assertThat(failuresUntilDown(node, SILENT, TIMING.timeout(), ProbeState.Phase.STARTING))
                 .isBetween(118, 120);
     }
 
-    private int failuresUntilDown(NodeSigns node, Duration each, ProbeState.Phase phase) throws InterruptedException {
+    private int failuresUntilDown(NodeSigns node, ProbeResult failure, Duration each, ProbeState.Phase phase)
+            throws InterruptedException {
         Circumstances circumstances = new Circumstances(new PauseLog(run, "db", 1), node, null);
         circumstances.of(new ProbeResult.Answering(Duration.ZERO), 0, 0, TIMING.timeout());
         ProbeJudge judge = new ProbeJudge(TIMING, false);
@@ -58,8 +70,8 @@ class CircumstancesTest {
         int failures = 0;
         while (state.phase() != ProbeState.Phase.DOWN && failures < NEVER) {
             Duration now = each.multipliedBy(++failures);
-            for (ProbeInput input : circumstances.of(
-                    new ProbeResult.Failing("silent"), now.minus(each).toNanos(), now.toNanos(), TIMING.timeout())) {
+            for (ProbeInput input :
+                    circumstances.of(failure, now.minus(each).toNanos(), now.toNanos(), TIMING.timeout())) {
                 state = judge.judge(state, input, now).state();
             }
         }

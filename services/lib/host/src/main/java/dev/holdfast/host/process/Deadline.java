@@ -33,11 +33,21 @@ public final class Deadline {
      * @throws ExecutionException   if it failed; the cause says why
      * @throws InterruptedException if the caller was interrupted; the call is then ended, too
      */
-    public synchronized <T> T call(Callable<T> call, Duration limit)
+    public <T> T call(Callable<T> call, Duration limit)
+            throws TimeoutException, ExecutionException, InterruptedException {
+        return call(call, limit, () -> {});
+    }
+
+    /**
+     * As {@link #call(Callable, Duration)}.
+     *
+     * @param beforeEnd runs before an unfinished call is ended, so it can see what that call is doing
+     */
+    public synchronized <T> T call(Callable<T> call, Duration limit, Runnable beforeEnd)
             throws TimeoutException, ExecutionException, InterruptedException {
         // Its thread lives a moment longer than a call that has ended.
         if (last != null && !last.isDone()) {
-            running.interrupt();
+            end(beforeEnd);
             throw new TimeoutException("an earlier call has not ended yet");
         }
         FutureTask<T> task = new FutureTask<>(call);
@@ -46,8 +56,16 @@ public final class Deadline {
         try {
             return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | InterruptedException ended) {
-            running.interrupt();
+            end(beforeEnd);
             throw ended;
+        }
+    }
+
+    private void end(Runnable before) {
+        try {
+            before.run();
+        } finally {
+            running.interrupt();
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /** A command of a guest's owner, run on the node: no shell, a limited time, and a limited memory of what it says. */
 public final class ShortCommand {
@@ -49,18 +50,24 @@ public final class ShortCommand {
      */
     public static Optional<String> run(
             String name, Account account, List<String> command, Map<String, String> environment, Duration timeout) {
-        return failure(name, account, command, environment, timeout).map(Failure::reason);
+        return failure(name, account, command, environment, timeout, _ -> {}).map(Failure::reason);
     }
 
-    /** As {@link #run}, with the exit status. */
+    /**
+     * As {@link #run}, with the exit status.
+     *
+     * @param started gets the id of its process
+     */
     public static Optional<Failure> failure(
-            String name, Account account, List<String> command, Map<String, String> environment, Duration timeout) {
+            String name, Account account, List<String> command, Map<String, String> environment, Duration timeout,
+            LongConsumer started) {
         ProcessBuilder builder = new ProcessBuilder(wrapped(account, command)).redirectErrorStream(true);
         GuestSecrets secrets = new GuestSecrets();
         Process process;
         try {
             builder.environment().putAll(secrets.environment(environment));
             process = Priority.start(builder);
+            started.accept(process.pid());
             process.getOutputStream().close();
         } catch (IOException notStarted) {
             return Optional.of(new Failure(Failure.NOT_FOUND, name + " cannot be run: " + notStarted.getMessage()));

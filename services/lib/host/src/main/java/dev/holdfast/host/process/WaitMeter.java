@@ -16,11 +16,13 @@ import java.util.Map;
 public final class WaitMeter {
     private static final int MOST_THREADS = 2000;
 
-    /** What a thread has run, and waited for a processor. A wait counts only once it is over. */
-    private record Nanos(long ran, long waited) {}
+    /** A thread's state, and the nanoseconds that it has run and waited for a processor. A wait counts only once it is over. */
+    private record Sample(boolean isRunnable, boolean waitsForDisk, long ran, long waited) {
+        static final Sample NONE = new Sample(false, false, -1, 0);
+    }
 
     private final Path proc;
-    private Map<Path, Nanos> before = Map.of();
+    private Map<Path, Sample> before = Map.of();
 
     public WaitMeter() {
         this(Path.of("/proc"));
@@ -45,27 +47,54 @@ public final class WaitMeter {
 
     /** The longest wait of any thread of these processes since the last look, which was that long ago. */
     public Duration look(List<Long> pids, Duration since) {
-        Map<Path, Nanos> now = new HashMap<>();
+        Map<Path, Sample> now = samples(pids);
         long longest = 0;
-        for (Path thread : pids.stream()
-                .flatMap(pid -> threads(pid).stream())
-                .limit(MOST_THREADS)
-                .toList()) {
-            String[] fields = read(thread.resolve("schedstat")).split(" ");
-            String stat = read(thread.resolve("stat"));
-            int state = stat.lastIndexOf(')');
-            boolean waitsNow = stat.startsWith(") D", state);
-            if (fields.length > 1) {
-                Nanos last = before.getOrDefault(thread, new Nanos(-1, 0));
-                Nanos next = new Nanos(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
-                now.put(thread, next);
-                longest = Math.max(longest, next.waited() - last.waited());
-                waitsNow |= stat.startsWith(") R", state) && next.ran() == last.ran();
-            }
-            longest = waitsNow ? since.toNanos() : longest;
+        for (Map.Entry<Path, Sample> thread : now.entrySet()) {
+            Sample last = before.getOrDefault(thread.getKey(), Sample.NONE);
+            Sample next = thread.getValue();
+            boolean waitsNow = next.waitsForDisk() || next.isRunnable() && next.ran() == last.ran();
+            longest = Math.max(longest, waitsNow ? since.toNanos() : next.waited() - last.waited());
         }
         before = now;
         return Duration.ofNanos(Math.min(longest, since.toNanos()));
+    }
+
+    /**
+     * The longest wait of a short command or its descendants, by a single look. The waits of its ended children are not known, nor
+     * is one that still lasts. So a thread that could run now is taken to have waited whenever it did not run.
+     *
+     * @param age how long ago the command was asked for
+     */
+    public Duration sinceStart(long pid, Duration age) {
+        long longest = 0;
+        for (Sample thread : samples(family(pid)).values()) {
+            long waited = thread.isRunnable() ? age.toNanos() - thread.ran() : thread.waited();
+            longest = Math.max(longest, thread.waitsForDisk() ? age.toNanos() : waited);
+        }
+        return Duration.ofNanos(Math.min(longest, age.toNanos()));
+    }
+
+    private Map<Path, Sample> samples(List<Long> pids) {
+        Map<Path, Sample> samples = new HashMap<>();
+        pids.stream()
+                .flatMap(pid -> threads(pid).stream())
+                .limit(MOST_THREADS)
+                .forEach(thread -> samples.put(thread, sample(thread)));
+        return samples;
+    }
+
+    private static Sample sample(Path thread) {
+        String[] fields = read(thread.resolve("schedstat")).split(" ");
+        String stat = read(thread.resolve("stat"));
+        int state = stat.lastIndexOf(')');
+        boolean waitsForDisk = stat.startsWith(") D", state);
+        return fields.length > 1
+                ? new Sample(
+                        stat.startsWith(") R", state),
+                        waitsForDisk,
+                        Long.parseLong(fields[0]),
+                        Long.parseLong(fields[1]))
+                : new Sample(false, waitsForDisk, -1, 0);
     }
 
     private List<Path> threads(long pid) {

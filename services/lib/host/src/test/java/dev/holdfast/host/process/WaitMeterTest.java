@@ -38,6 +38,22 @@ class WaitMeterTest {
         assertThat(meter.look(meter.family(10), SECOND)).as(why).hasMillis(countedMs);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "it waits for an answer, S, 5, 10, 10",
+        "it spins, R, 1000, 0, 0",
+        "it asked late, S, 5, 800, 800",
+        "it still waits for a processor, R, 5, 0, 995",
+        "it waits for a disk, D, 5, 0, 1000"
+    })
+    void oneLookShowsTheWaitsOfAShortCommand(String why, char state, long ranMs, long waitedMs, long countedMs)
+            throws IOException {
+        thread(10, 'S', 0, 0, "11 ");
+        thread(11, state, ranMs, waitedMs, "");
+
+        assertThat(new WaitMeter(proc).sinceStart(10, SECOND)).as(why).hasMillis(countedMs);
+    }
+
     @Test
     void theKernelListsTheChildrenOfAProcess() throws IOException {
         Process child = new ProcessBuilder("sleep", "60").start();
