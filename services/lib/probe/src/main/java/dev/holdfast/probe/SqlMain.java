@@ -59,7 +59,7 @@ public final class SqlMain {
             switch (result) {
                 case ProbeResult.Answering(Duration took) -> out.writeUTF("a" + took);
                 case ProbeResult.Refusing(String reason) -> out.writeUTF("r" + reason);
-                case ProbeResult.Failing(String reason, _) -> out.writeUTF("f" + reason);
+                case ProbeResult.Failing failure -> out.writeUTF("f" + failure.reason());
             }
             out.flush();
         }

@@ -231,7 +231,7 @@ public class ProbeTest {
     void aCommandThatGetsTooLittleOfAProcessorSaysSo() throws Exception {
         Probe fourOnOneProcessor = command(SHORT, """
                 taskset -pc "$(cut -d ' ' -f 39 /proc/$$/stat)" $$
-                for each in 1 2 3 4; do (while :; do :; done) & done
+                for each in 1 2 3 4; do (ulimit -t 5; while :; do :; done) & done
                 wait""");
 
         assertThat(assertInstanceOf(ProbeResult.Failing.class, fourOnOneProcessor.ask()).waitedPart()).isBetween(0.5, 1.0);
