@@ -132,8 +132,14 @@ class ServicesRestartIT {
     @Test
     @Order(6)
     void aGuestThatWasTakenOverIsStillRestartedAndMoved() {
+        // Beside a guest that serves, the node keeps its promises (V7). Alone, its process would have to return within
+        // one lease.
+        String owner = guests.machine().lastWriter().node();
+        if (!owner.equals(cluster.owner())) {
+            cluster.moveTo(owner);
+        }
+        cluster.awaitCalm();
         long epoch = cluster.epoch();
-        String owner = cluster.owner();
         List<NodeProcess> database = cluster.guestProcesses(owner).stream()
                 .filter(process -> cluster.database().equals(process.guest()))
                 .toList();
