@@ -23,13 +23,16 @@ final class CommandQuestion implements Callable<Void> {
     /** EX_NOPERM of sysexits.h: with it a script says that the guest is alive and refuses. */
     private static final int REFUSED = 77;
 
+    /** @param at by {@link System#nanoTime} */
+    private record Started(Process process, long at) {}
+
     private final List<String> command;
     private final Map<String, String> environment;
     private final RunAs runAs;
     private Account account;
     private Map<String, String> ofAccount = Map.of();
-    /** Of the last call's program; 0 while that is being started. */
-    private volatile long pid;
+    /** The newest program; null before the first. */
+    private volatile Started started;
 
     /** @param runAs null for the node's own account */
     CommandQuestion(List<String> command, Map<String, String> environment, RunAs runAs) {
@@ -40,7 +43,6 @@ final class CommandQuestion implements Callable<Void> {
 
     @Override
     public Void call() throws IOException {
-        pid = 0;
         try {
             lookUpAccount();
         } catch (IOException | InvalidGuestSpec unknown) {
@@ -48,8 +50,8 @@ final class CommandQuestion implements Callable<Void> {
         }
         Map<String, String> all = new HashMap<>(ofAccount);
         all.putAll(environment);
-        Failure failure = ShortCommand.failure(command.getFirst(), account, command, all, LONGEST, started -> pid = started)
-                .orElse(null);
+        Failure failure = ShortCommand.failure(command.getFirst(), account, command, all, LONGEST,
+                process -> started = new Started(process, System.nanoTime())).orElse(null);
         if (failure != null) {
             throw switch (failure.status()) {
                 case REFUSED -> new Refused(failure.reason());
@@ -60,10 +62,21 @@ final class CommandQuestion implements Callable<Void> {
         return null;
     }
 
-    /** The part of the unfinished call, which began that long ago, in which the host has kept its program from asking. */
-    double waitedPart(Duration age) {
-        long started = pid;
-        return started == 0 ? 1 : new WaitMeter().sinceStart(started, age).toNanos() / (double) Math.max(1, age.toNanos());
+    /**
+     * The part of an unfinished call that was not the guest's. While no program runs, the node is still starting it or cleaning up
+     * after it, and nobody waits for the guest.
+     *
+     * @param begun by {@link System#nanoTime}
+     */
+    double waitedPart(long begun) {
+        Started program = started;
+        if (program == null || !program.process().isAlive()) {
+            return 1;
+        }
+        long now = System.nanoTime();
+        long beforeStart = Math.max(0, program.at() - begun);
+        Duration sinceStart = new WaitMeter().sinceStart(program.process().pid(), Duration.ofNanos(now - program.at()));
+        return Math.min(1, (beforeStart + sinceStart.toNanos()) / (double) Math.max(1, now - begun));
     }
 
     /** Once for each start of the guest: the answers may come from a slow directory service. */

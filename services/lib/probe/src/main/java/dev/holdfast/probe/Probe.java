@@ -102,7 +102,7 @@ public final class Probe {
             deadline.call(question, timeout, () -> {
                 // Only a command asks with less priority than the node has.
                 if (question instanceof CommandQuestion command) {
-                    waitedPart.set(command.waitedPart(Duration.ofNanos(System.nanoTime() - begun)));
+                    waitedPart.set(command.waitedPart(begun));
                 }
             });
             return new ProbeResult.Answering(Duration.ofNanos(System.nanoTime() - begun));

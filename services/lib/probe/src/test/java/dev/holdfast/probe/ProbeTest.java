@@ -24,8 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import org.hsqldb.server.Server;
 import org.junit.jupiter.api.Test;
@@ -304,6 +307,39 @@ public class ProbeTest {
         end.countDown();
         ended.await();
         assertThat(eventually(deadline)).isEqualTo(1);
+    }
+
+    @Test
+    void aCallThatIsBeingEndedDoesNotFailTheNext() throws Exception {
+        Deadline deadline = new Deadline("slow-to-end");
+        for (int calls = 0; calls < 20; calls++) {
+            assertThatThrownBy(() -> deadline.call(ProbeTest::hang, Duration.ofMillis(10))).isInstanceOf(TimeoutException.class);
+            assertThat(deadline.call(() -> 1, Duration.ofMinutes(1))).isEqualTo(1);
+        }
+    }
+
+    private static Void hang() throws InterruptedException {
+        new CountDownLatch(1).await();
+        return null;
+    }
+
+    @Test
+    void aCommandThatHangsInTheNodeIsNotTheSilenceOfTheGuest() throws Exception {
+        CommandQuestion question = new CommandQuestion(List.of("true"), Map.of(), null);
+        Deadline deadline = new Deadline("cleaning-up");
+        Semaphore cleanedUp = new Semaphore(0);
+        Callable<Void> hangs = () -> {
+            cleanedUp.acquireUninterruptibly();
+            return null;
+        };
+        assertThat(Probe.ask(deadline, question, PATIENT.timeout())).isInstanceOf(ProbeResult.Answering.class);
+        try {
+            assertThatThrownBy(() -> deadline.call(hangs, SHORT.timeout())).isInstanceOf(TimeoutException.class);
+
+            assertThat(Probe.ask(deadline, question, SHORT.timeout())).isEqualTo(new ProbeResult.Failing("no answer within 200 ms", 1));
+        } finally {
+            cleanedUp.release();
+        }
     }
 
     @Test

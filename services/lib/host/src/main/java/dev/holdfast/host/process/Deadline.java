@@ -29,7 +29,7 @@ public final class Deadline {
     /**
      * The result of the call.
      *
-     * @throws TimeoutException     if it took longer than the limit, or an earlier call still has not ended
+     * @throws TimeoutException     if it took longer than the limit, or an earlier call has not ended within it
      * @throws ExecutionException   if it failed; the cause says why
      * @throws InterruptedException if the caller was interrupted; the call is then ended, too
      */
@@ -45,8 +45,9 @@ public final class Deadline {
      */
     public synchronized <T> T call(Callable<T> call, Duration limit, Runnable beforeEnd)
             throws TimeoutException, ExecutionException, InterruptedException {
+        long due = System.nanoTime() + limit.toNanos();
         // Its thread lives a moment longer than a call that has ended.
-        if (last != null && !last.isDone()) {
+        if (last != null && !last.isDone() && !running.join(limit)) {
             end(beforeEnd);
             throw new TimeoutException("an earlier call has not ended yet");
         }
@@ -54,7 +55,7 @@ public final class Deadline {
         running = Thread.ofVirtual().name(name).start(task);
         last = task;
         try {
-            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return task.get(due - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | InterruptedException ended) {
             end(beforeEnd);
             throw ended;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /** A command of a guest's owner, run on the node: no shell, a limited time, and a limited memory of what it says. */
 public final class ShortCommand {
@@ -56,18 +56,18 @@ public final class ShortCommand {
     /**
      * As {@link #run}, with the exit status.
      *
-     * @param started gets the id of its process
+     * @param started gets its process
      */
     public static Optional<Failure> failure(
             String name, Account account, List<String> command, Map<String, String> environment, Duration timeout,
-            LongConsumer started) {
+            Consumer<Process> started) {
         ProcessBuilder builder = new ProcessBuilder(wrapped(account, command)).redirectErrorStream(true);
         GuestSecrets secrets = new GuestSecrets();
         Process process;
         try {
             builder.environment().putAll(secrets.environment(environment));
             process = Priority.start(builder);
-            started.accept(process.pid());
+            started.accept(process);
             process.getOutputStream().close();
         } catch (IOException notStarted) {
             return Optional.of(new Failure(Failure.NOT_FOUND, name + " cannot be run: " + notStarted.getMessage()));

@@ -63,7 +63,7 @@ public final class WaitMeter {
      * The longest wait of a short command or its descendants, by a single look. The waits of its ended children are not known, nor
      * is one that still lasts. So a thread that could run now is taken to have waited whenever it did not run.
      *
-     * @param age how long ago the command was asked for
+     * @param age how long ago it was started
      */
     public Duration sinceStart(long pid, Duration age) {
         long longest = 0;
