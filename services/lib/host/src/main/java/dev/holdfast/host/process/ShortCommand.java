@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A command of a guest's owner, run on the node: no shell, a limited time, and a limited memory of what it says. */
@@ -18,8 +17,8 @@ public final class ShortCommand {
 
     private static final int MOST_OUTPUT = 4096;
 
-    /** What it started outside its session is not waited for longer than that. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    /** How long the output may stay unread while the command writes nothing. Its end is noticed at once. */
+    private static final Duration POLL = Duration.ofMillis(10);
 
     /** With a session of its own, it can be ended with all that it started, also what it left behind. */
     private static final boolean OWN_SESSION =
@@ -73,17 +72,14 @@ public final class ShortCommand {
             return Optional.of(new Failure(Failure.NOT_FOUND, name + " cannot be run: " + notStarted.getMessage()));
         }
         StringBuilder output = new StringBuilder();
-        Thread reader = Thread.ofVirtual().start(() -> read(process.getInputStream(), output));
         try {
-            if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!awaitEnd(process, timeout, output)) {
                 return Optional.of(new Failure(-1, name + " took longer than " + timeout.toMillis() + " ms and was killed"));
             }
             if (process.exitValue() == 0) {
                 return Optional.empty();
             }
-            // Its output ends when nobody has the pipe any more.
-            endSession(process);
-            reader.join(LAST_WORDS);
+            readAvailable(process.getInputStream(), output);
             int status = process.exitValue();
             return Optional.of(new Failure(status, name + " ended with status " + status + secrets.masked(lastLine(output))));
         } catch (InterruptedException interrupted) {
@@ -116,25 +112,41 @@ public final class ShortCommand {
         return wrapped;
     }
 
-    /** Reads on when it has enough, so that nobody who writes is held up. */
-    private static void read(InputStream from, StringBuilder output) {
-        byte[] some = new byte[MOST_OUTPUT];
-        try (from) {
-            for (int read = from.read(some); read >= 0; read = from.read(some)) {
-                synchronized (output) {
-                    output.append(new String(some, 0, read, StandardCharsets.UTF_8));
-                    output.delete(0, Math.max(0, output.length() - MOST_OUTPUT));
-                }
+    /**
+     * Polls the output, because a blocking read cannot be interrupted. It would hold its thread for as long as any process has the
+     * pipe: one that has left the session, or one that hangs on a disk and cannot be killed.
+     *
+     * @return whether the process ended in time
+     */
+    private static boolean awaitEnd(Process process, Duration timeout, StringBuilder output) throws InterruptedException {
+        long due = System.nanoTime() + timeout.toNanos();
+        boolean wrote = false;
+        while (!process.waitFor(wrote ? Duration.ZERO : POLL)) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-        } catch (IOException gone) {
-            // It was killed; what there is of its output is enough.
+            if (System.nanoTime() - due >= 0) {
+                return false;
+            }
+            wrote = readAvailable(process.getInputStream(), output);
+        }
+        return true;
+    }
+
+    /** Keeps only the end of the output, and says whether there was any. */
+    private static boolean readAvailable(InputStream from, StringBuilder output) {
+        try {
+            byte[] available = from.readNBytes(from.available());
+            output.append(new String(available, StandardCharsets.UTF_8));
+            output.delete(0, Math.max(0, output.length() - MOST_OUTPUT));
+            return available.length > 0;
+        } catch (IOException closed) {
+            return false;
         }
     }
 
     private static String lastLine(StringBuilder output) {
-        synchronized (output) {
-            String text = output.toString().strip();
-            return text.isEmpty() ? "" : ": " + text.substring(text.lastIndexOf('\n') + 1);
-        }
+        String text = output.toString().strip();
+        return text.isEmpty() ? "" : ": " + text.substring(text.lastIndexOf('\n') + 1);
     }
 }

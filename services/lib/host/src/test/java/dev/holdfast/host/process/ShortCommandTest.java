@@ -63,6 +63,29 @@ class ShortCommandTest {
     }
 
     @Test
+    void aCommandThatNeverStopsWritingIsKilledToo() {
+        assertThat(run(Duration.ofMillis(100), "yes")).contains("freeze took longer than 100 ms and was killed");
+    }
+
+    /** Java gives virtual threads at most 256 carriers, and a blocked read of a pipe holds one. */
+    @Test
+    void processesThatKeepTheOutputOpenHoldNoThreads() throws Exception {
+        Path pids = folder.resolve("pids");
+        String leavesItsSession = "setsid -w sh -c 'sleep 600 & echo $! >> \"$0\"' \"$0\"; echo denied; exit 77";
+        try {
+            for (int round = 0; round < 300; round++) {
+                assertThat(run(LONG, "sh", "-c", leavesItsSession, pids.toString())).contains("freeze ended with status 77: denied");
+            }
+
+            assertThat(Thread.startVirtualThread(() -> {}).join(LONG)).isTrue();
+        } finally {
+            for (String pid : Files.readAllLines(pids)) {
+                ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+
+    @Test
     void itRunsAsTheAccountThatIsGiven() {
         assumeThat(NativeCalls.effectiveUser()).isZero();
         Account account = new Account(3_999_999_123L, 3_999_999_124L, List.of(7L));

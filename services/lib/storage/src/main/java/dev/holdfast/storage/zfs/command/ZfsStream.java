@@ -21,7 +21,8 @@ public final class ZfsStream implements AutoCloseable {
     ZfsStream(List<String> command, Process process) {
         this.command = command;
         this.process = process;
-        Thread.ofVirtual().name("zfs-stderr").start(() -> stderr.complete(text(process.getErrorStream())));
+        // A zfs that hangs on its pool cannot be killed, and a virtual thread that reads from it would hold one of the few carriers.
+        Thread.ofPlatform().daemon().name("zfs-stderr").start(() -> stderr.complete(text(process.getErrorStream())));
     }
 
     private static String text(InputStream stream) {
