@@ -14,6 +14,7 @@
   <properties>
     <!-- Two test classes at a time: none has a fixed port or folder. -->
     <forkCount>${test.forks}</forkCount>
+    <test.jvm>-XX:+UseSerialGC</test.jvm>
   </properties>
 
   <dependencies>

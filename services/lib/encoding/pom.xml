@@ -11,6 +11,11 @@
   <artifactId>holdfast-encoding</artifactId>
   <name>Holdfast: encoding</name>
 
+  <properties>
+    <!-- Two test classes at a time: none has a fixed port or folder. -->
+    <forkCount>${test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-core</artifactId></dependency>
     <dependency><groupId>dev.holdfast</groupId><artifactId>holdfast-schemas</artifactId></dependency>

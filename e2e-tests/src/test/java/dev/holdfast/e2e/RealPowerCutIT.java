@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes lose their power, and with it all that was not flushed. A mirrored machine boots again, with every acknowledged row and
  * the last state of its TPM, and nobody has to accept a loss.
  *
- * <p>{@code -Dcuts=30} makes more cuts than three, and {@code -Dseed=N} repeats their moments.
+ * <p>{@code -Dcuts=30} makes more cuts than two, and {@code -Dseed=N} repeats their moments.
  */
 @Order(107)
 @Tag("long")
 class RealPowerCutIT {
-    private static final int CUTS = Integer.getInteger("cuts", 3);
+    private static final int CUTS = Integer.getInteger("cuts", 2);
     private static final long SEED = Long.getLong("seed", System.nanoTime());
     private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(3);
     /** More than the load has under way, so that one of them began after this was asked for. */

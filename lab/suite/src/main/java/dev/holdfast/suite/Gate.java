@@ -85,9 +85,10 @@ final class Gate {
                 gate.unavailable());
         out.accept(module + " ...");
         Path log = repository.file("target/gate/" + module.replace('/', '-') + ".log");
-        CommandRun.Ending ending = CommandRun.run(unit, repository.root(), log, out);
+        GateProgress progress = new GateProgress(log, out);
+        CommandRun.Ending ending = CommandRun.run(unit, repository.root(), log, progress::report);
         List<String> times = CommandRun.after(CommandRun.SECONDS, ending.output());
-        times.forEach(time -> out.accept("  " + time.replaceFirst(" ", " s ")));
+        progress.reportClasses(times);
         Files.write(repository.file(MEASURED), times, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         if (ending.outcome() == Outcome.PASSED) {
             out.accept(ending.output().getLast());

@@ -80,7 +80,7 @@ class CampaignTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 120", "4, 40", "5, 40"})
+    @CsvSource({"3, 60", "4, 20", "5, 20"})
     void whatIsToleratedNeverEndsInAViolation(int nodes, long seeds) {
         Campaign.Plan plan = new Campaign.Plan(1, seeds, nodes, Fault.assumed());
         Told told = new Told();

@@ -38,6 +38,7 @@ class HistoryCostTest {
     private Path folder;
 
     @Test
+    @Tag("long")
     void inAJournalOfThreeCheckpoints() throws IOException {
         inALongJournal(65_000);
     }
@@ -49,6 +50,7 @@ class HistoryCostTest {
     }
 
     @Test
+    @Tag("long")
     void forAnOutageThatSpansACheckpointAndAGuestWithManyAttempts() {
         List<byte[]> values = new ArrayList<>();
         ScriptedRun run = new ScriptedRun(

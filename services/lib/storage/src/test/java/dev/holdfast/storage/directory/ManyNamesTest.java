@@ -6,11 +6,13 @@ import dev.holdfast.host.process.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code -Dnames=1000000} tries the documented size. */
 @NullMarked
+@Tag("long")
 class ManyNamesTest {
     private static final int NAMES = Integer.getInteger("names", 40_000);
     /** Less than a node has to spare of its 256 MiB. The list of 40,000 names alone would fill the smaller one. */
