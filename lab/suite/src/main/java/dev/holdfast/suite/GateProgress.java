@@ -24,7 +24,8 @@ final class GateProgress {
         try {
             String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
             String wholeLines = text.substring(0, text.lastIndexOf('\n') + 1);
-            reportClasses(CommandRun.after(CommandRun.SECONDS, wholeLines.lines().toList()));
+            reportClasses(
+                    CommandRun.after(CommandRun.SECONDS, wholeLines.lines().toList()));
         } catch (IOException unreadable) {
             out.accept("  " + log + " cannot be read: " + unreadable);
         }
