@@ -8,14 +8,6 @@ unset JAVA_HOME
 # Checking classes takes minutes here.
 export JAVA_TOOL_OPTIONS='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
 
-# Both avoid faults of the emulator: see docs/testing.md.
-qemu=/usr/bin/qemu-system-x86_64
-mv $qemu $qemu-unpinned
-# shellcheck disable=SC2016 # the wrapper expands them
-printf '%s\n' '#!/bin/sh' 'exec taskset --cpu-list 1 "$0-unpinned" "$@"' > $qemu
-chmod 755 $qemu
-$qemu -accel kvm -m 16 -nodefaults -display none -S -daemonize
-
 ip address add "$address/24" dev eth0
 ip link set eth0 up
 ip link add br0 up type bridge forward_delay 0

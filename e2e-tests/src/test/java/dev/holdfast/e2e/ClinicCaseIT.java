@@ -28,7 +28,7 @@ class ClinicCaseIT {
     private static final String SHARED = "/var/tmp/shared";
     private static final String HOLDFAST = "HOLDFAST_DATA=$HOME/cluster holdfast ";
     /** An emulated host runs Java some twenty times slower. */
-    private static final String TIMING = "lease=60s wd=30s feed=3s";
+    private static final String TIMING = "lease=60s wd=30s feed=3s beat=3s";
 
     private static final String GUEST = """
             name: db
@@ -75,7 +75,7 @@ class ClinicCaseIT {
 
         await("a commit on e", "awk '$1 + 0 > %.0f + 10' rows | grep -q .".formatted(pulledAt));
         assertOnlyTheLastMinuteIsLost(pulledAt);
-        assertThat(onHost("e", "pgrep -af qemu-system | grep -v daemonize; zfs list"))
+        assertThat(onHost("e", "pgrep -af qemu-system; zfs list"))
                 .containsPattern("accel[= ]kvm")
                 .contains("tank/holdfast/db/live");
         assertThat(lab.run("client", HOLDFAST + "guest list")).containsPattern("db +running +e ");
@@ -98,7 +98,10 @@ class ClinicCaseIT {
                 """.formatted(SHARED));
     }
 
-    /** The emulator runs in the client, whose two cables it shares. */
+    /**
+     * The emulator runs in the client, whose two cables it shares. Each host has one processor: when two hosts with two each share two
+     * cores, their kernels spend half of their time waiting for a processor that does not run.
+     */
     private void switchOn(String node) {
         lab.run(
                 "client",
@@ -122,7 +125,7 @@ class ClinicCaseIT {
                   devices+=(-drive if=none,id=z$disk,file=$PWD/$node$disk.raw,format=raw,cache=unsafe -device virtio-blk-pci,drive=z$disk)
                 done
                 systemd-run -u host-$node -E HOME -E HOLDFAST_DEBIAN=trixie -p StandardOutput=append:$shared/$node.out \\
-                  $repository/infra/ci/emulated-host --cpus 2 --memory 4096 --read /usr/lib/holdfast --write $shared \\
+                  $repository/infra/ci/emulated-host --cpus 1 --memory 4096 --read /usr/lib/holdfast --write $shared \\
                   $(printf -- '--qemu %s ' "${devices[@]}") \\
                   -- bash $repository/e2e-tests/src/test/resources/clinic-host.sh $node $address $shared
                 """);
