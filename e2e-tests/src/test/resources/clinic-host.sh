@@ -8,6 +8,9 @@ unset JAVA_HOME
 # Checking classes takes minutes here.
 export JAVA_TOOL_OPTIONS='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
 
+# The start of a host's first VM is slow under the emulator, so it happens while the host is idle: see docs/testing.md.
+qemu-system-x86_64 -accel kvm -m 16 -nodefaults -display none -S -daemonize
+
 ip address add "$address/24" dev eth0
 ip link set eth0 up
 ip link add br0 up type bridge forward_delay 0

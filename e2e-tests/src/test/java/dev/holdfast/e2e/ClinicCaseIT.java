@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 class ClinicCaseIT {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
     private static final Duration PATIENCE = Duration.ofMinutes(15);
+    /** Each command starts a Java, which takes its processor time from the emulated hosts. */
+    private static final Duration ASK_EVERY = Duration.ofSeconds(30);
+
     private static final Map<String, String> HOSTS = Map.of("d", "10.77.0.21", "e", "10.77.0.22");
     private static final String SHARED = "/var/tmp/shared";
     private static final String HOLDFAST = "HOLDFAST_DATA=$HOME/cluster holdfast ";
@@ -75,7 +78,7 @@ class ClinicCaseIT {
 
         await("a commit on e", "awk '$1 + 0 > %.0f + 10' rows | grep -q .".formatted(pulledAt));
         assertOnlyTheLastMinuteIsLost(pulledAt);
-        assertThat(onHost("e", "pgrep -af qemu-system; zfs list"))
+        assertThat(onHost("e", "pgrep -af qemu-system | grep -v daemonize; zfs list"))
                 .containsPattern("accel[= ]kvm")
                 .contains("tank/holdfast/db/live");
         assertThat(lab.run("client", HOLDFAST + "guest list")).containsPattern("db +running +e ");
@@ -98,10 +101,7 @@ class ClinicCaseIT {
                 """.formatted(SHARED));
     }
 
-    /**
-     * The emulator runs in the client, whose two cables it shares. Each host has one processor: when two hosts with two each share two
-     * cores, their kernels spend half of their time waiting for a processor that does not run.
-     */
+    /** The emulator runs in the client, whose two cables it shares. Hosts with two processors starve each other on two cores. */
     private void switchOn(String node) {
         lab.run(
                 "client",
@@ -190,7 +190,7 @@ class ClinicCaseIT {
                     return lab.succeeds("client", condition);
                 },
                 PATIENCE,
-                Duration.ofSeconds(10));
+                ASK_EVERY);
         System.out.printf("%tT %s%n", System.currentTimeMillis(), what);
         assertThat(came).as(what).isTrue();
     }
