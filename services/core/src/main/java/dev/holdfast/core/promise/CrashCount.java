@@ -16,6 +16,12 @@ public final class CrashCount {
     /** So many crashes within the window are a loop. */
     public static final int LOOP = 4;
 
+    /**
+     * So many crashes of another node point to a common cause. Nodes that crash together can differ by two: one node reports the
+     * newest crash first, and the first crash does not count on a node whose process was older than the window.
+     */
+    public static final int COMMON_CAUSE = LOOP - 2;
+
     private CrashCount() {}
 
     /** @param starts when each process began that did not end in order */

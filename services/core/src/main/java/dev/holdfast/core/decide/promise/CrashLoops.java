@@ -28,7 +28,7 @@ public final class CrashLoops {
         if (!state.hasRules(RulesVersion.V5) || !node.unstable() && node.crashes() < CrashCount.LOOP) {
             return;
         }
-        boolean othersCrashToo = doOthersCrash(state, node.name());
+        boolean othersCrashToo = doOthersCrash(state, node);
         boolean isNeeded = isNeeded(state, node.name());
         String window = DurationText.of(CrashCount.WINDOW);
         if (!node.unstable() && !othersCrashToo && !isNeeded) {
@@ -47,10 +47,12 @@ public final class CrashLoops {
     }
 
     /** The cause is then not in this host, and closing one node after the other would leave none for a failover. */
-    private static boolean doOthersCrash(ClusterState state, String node) {
+    private static boolean doOthersCrash(ClusterState state, NodeState node) {
+        // A move stops guests that are well, so less is needed to prevent one than to reopen a node.
+        int enough = node.unstable() ? CrashCount.LOOP : CrashCount.COMMON_CAUSE;
         return state.nodes().values().stream()
-                .filter(other -> !other.name().equals(node) && other.mayRunWhatItNames())
-                .anyMatch(other -> other.unstable() || other.crashes() >= CrashCount.LOOP);
+                .filter(other -> !other.name().equals(node.name()) && other.mayRunWhatItNames())
+                .anyMatch(other -> other.unstable() || other.crashes() >= enough);
     }
 
     /** A guest on a silent node counts as settled, but its failover may come with the next heartbeat. */

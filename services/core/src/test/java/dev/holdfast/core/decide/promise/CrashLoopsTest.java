@@ -76,6 +76,44 @@ class CrashLoopsTest {
     }
 
     @Test
+    void nodesThatCrashTogetherKeepTheirGuestsThoughOneReportsItFirst() {
+        reportCrashes("b", 3);
+        reportCrashes("c", 3);
+
+        reportCrashes("a", 4);
+
+        assertThat(cluster.events(GuestEvent.MoveBegun.class)).isEmpty();
+    }
+
+    @Test
+    void thatAlsoHoldsIfTheFirstCrashOfTheOthersDidNotCount() {
+        reportCrashes("b", 2);
+        reportCrashes("c", 2);
+
+        reportCrashes("a", 4);
+
+        assertThat(cluster.events(GuestEvent.MoveBegun.class)).isEmpty();
+    }
+
+    @Test
+    void oneCrashElsewhereDoesNotKeepTheGuestsOnTheNode() {
+        reportCrashes("b", 1);
+
+        reportCrashes("a", 4);
+
+        assertThat(cluster.events(GuestEvent.MoveBegun.class)).hasSize(1);
+    }
+
+    @Test
+    void anUnstableNodeStaysClosedUntilAnotherHasCrashedAsOften() {
+        reportCrashes("b", 4);
+
+        reportCrashes("c", 3);
+
+        assertThat(cluster.node("b").takesGuests()).isFalse();
+    }
+
+    @Test
     void aGuestThatCanStartNowhereElseStartsOnAnUnstableNode() {
         cluster.declare(Guests.allowedOn("a", "b"));
         reportCrashes("b", 4);
