@@ -202,6 +202,7 @@ class ServicesAwayIT {
         String node = guests.freeOneNode();
         cluster.moveTo(node);
         long epoch = cluster.epoch();
+        cluster.await("earlier kills on other nodes no longer count", CrashCount.WINDOW, () -> crashesAlone(node));
 
         restarts.kill(List.of(node));
         signalDatabase(node, NativeCalls.SIGSTOP);
@@ -218,6 +219,11 @@ class ServicesAwayIT {
         assertThat(cluster.events(GuestEvent.PromoteReplica.class).getLast().dataLoss())
                 .isZero();
         assertThat(status()).contains("The process of node " + node + " has crashed again and again");
+    }
+
+    private boolean crashesAlone(String node) {
+        return cluster.state().orElseThrow().nodes().values().stream()
+                .allMatch(other -> other.name().equals(node) || other.crashes() < CrashCount.COMMON_CAUSE);
     }
 
     private boolean isUnstable(String node) {
