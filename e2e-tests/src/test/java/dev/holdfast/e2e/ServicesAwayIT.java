@@ -202,7 +202,7 @@ class ServicesAwayIT {
         String node = guests.freeOneNode();
         cluster.moveTo(node);
         long epoch = cluster.epoch();
-        cluster.await("earlier kills on other nodes no longer count", CrashCount.WINDOW, () -> crashesAlone(node));
+        cluster.await("earlier kills on other nodes no longer count", CrashCount.WINDOW, () -> othersAreStable(node));
 
         restarts.kill(List.of(node));
         signalDatabase(node, NativeCalls.SIGSTOP);
@@ -221,7 +221,7 @@ class ServicesAwayIT {
         assertThat(status()).contains("The process of node " + node + " has crashed again and again");
     }
 
-    private boolean crashesAlone(String node) {
+    private boolean othersAreStable(String node) {
         return cluster.state().orElseThrow().nodes().values().stream()
                 .allMatch(other -> other.name().equals(node) || other.crashes() < CrashCount.COMMON_CAUSE);
     }
